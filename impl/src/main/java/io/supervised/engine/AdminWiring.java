@@ -43,6 +43,7 @@ final class AdminWiring {
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
         supervisor,
+        node.directory().passivated(),
         monitor::calls,
         operator::activity,
         events,

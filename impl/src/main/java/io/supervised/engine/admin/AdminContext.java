@@ -6,6 +6,7 @@ import io.supervised.engine.cluster.tls.CertificateMonitor;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.Setting;
 import io.supervised.engine.operator.NodeActivity;
+import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 public record AdminContext(
     String cluster,
     Supervisor supervisor,
+    PassivatedChildren passivated,
     CallReports calls,
     Supplier<Map<String, NodeActivity>> activity,
     RecentEvents events,

@@ -30,12 +30,14 @@ final class AdminReports {
 
   private final Supervisor supervisor;
   private final ChildCounter counts;
+  private final PassivatedReport passivated;
   private final TrafficReport traffic;
   private final RecentEvents events;
 
   AdminReports(AdminContext node, ChildCounter counts) {
     this.supervisor = node.supervisor();
     this.counts = counts;
+    this.passivated = new PassivatedReport(supervisor, node.passivated());
     this.traffic = new TrafficReport(supervisor, counts, node.calls(), node.activity());
     this.events = node.events();
   }
@@ -56,7 +58,7 @@ final class AdminReports {
     int limit = limit(query);
     String state = query.get("state");
     if (PassivatedReport.STATE.equalsIgnoreCase(state)) {
-      return new PassivatedReport(supervisor).children(query, limit);
+      return passivated.children(query, limit);
     }
     if (state != null
         && Stream.of(ChildState.values())

@@ -60,7 +60,7 @@ public final class AdminRoutes {
     addProbes(routes, node.health());
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
-    ChildCounter counts = new ChildCounter(node.supervisor(), System::nanoTime);
+    ChildCounter counts = new ChildCounter(node.supervisor(), node.passivated(), System::nanoTime);
     StatusReport status = new StatusReport(node, counts);
     AdminReports reports = new AdminReports(node, counts);
     routes.get("/api/status", READ, request -> Response.of(status.status()));

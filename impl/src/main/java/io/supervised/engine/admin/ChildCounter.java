@@ -2,12 +2,14 @@ package io.supervised.engine.admin;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
-import io.supervised.PassivatedPage;
+import io.supervised.StateUnavailableException;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.http.Fields.Inline;
+import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -22,23 +24,24 @@ final class ChildCounter {
 
   private static final int CACHE_FACTOR = 10;
 
-  private static final int SCAN_PAGE = 10_000;
-
   private final Supervisor supervisor;
   private final LongSupplier clock;
-  private final Cached<Count> count = new Cached<>(this::count);
+  private final Cached<Count> count = new Cached<>(this::count, null);
 
-  /** Separate, because only this count has to read evicted children. */
-  private final Cached<Map<String, Long>> passivatedByBean = new Cached<>(this::countPassivated);
+  // separate, because only these counts may need the database or read evicted children
+  private final Cached<Long> passivated;
+  private final Cached<Map<String, Long>> passivatedByBean;
 
   /**
    * Creates a counter for the children of one supervisor.
    *
    * @param clock monotonic, in nanoseconds
    */
-  ChildCounter(Supervisor supervisor, LongSupplier clock) {
+  ChildCounter(Supervisor supervisor, PassivatedChildren children, LongSupplier clock) {
     this.supervisor = supervisor;
     this.clock = clock;
+    this.passivated = new Cached<>(() -> supervisor.countPassivatedChildren(), 0L);
+    this.passivatedByBean = new Cached<>(() -> children.countByBean(), Map.of());
   }
 
   /**
@@ -47,7 +50,7 @@ final class ChildCounter {
    * @param nodes by the name of the hosting node
    * @param beans by the name of the bean
    */
-  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all, long passivated) {
+  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all) {
 
     Figures ofNode(String name) {
       return nodes.getOrDefault(name, new Tally()).figures();
@@ -86,17 +89,27 @@ final class ChildCounter {
   private final class Cached<T> {
 
     private final Supplier<T> source;
+    private final @Nullable T fallback;
     private @Nullable T last;
     private long next;
 
-    Cached(Supplier<T> source) {
+    /** With a fallback, the last result stays while the store is unavailable: an operator needs the status then, and its problems name the cause. */
+    Cached(Supplier<T> source, @Nullable T fallback) {
       this.source = source;
+      this.fallback = fallback;
     }
 
     synchronized T get() {
       long begun = clock.getAsLong();
       if (last == null || begun - next >= 0) {
-        last = source.get();
+        try {
+          last = source.get();
+        } catch (StateUnavailableException unavailable) {
+          if (fallback == null) {
+            throw unavailable;
+          }
+          last = Objects.requireNonNullElse(last, fallback);
+        }
         long ended = clock.getAsLong();
         next = ended + CACHE_FACTOR * (ended - begun);
       }
@@ -115,9 +128,12 @@ final class ChildCounter {
     return count.get();
   }
 
+  long passivated() {
+    return passivated.get();
+  }
+
   private Count count() {
-    Count result = new Count(
-        new TreeMap<>(), new TreeMap<>(), new Tally(), supervisor.countPassivatedChildren());
+    Count result = new Count(new TreeMap<>(), new TreeMap<>(), new Tally());
     supervisor.streamChildren().map(this::current).forEach(child -> {
       for (Tally tally : List.of(
           result.nodes().computeIfAbsent(child.node().name(), none -> new Tally()),
@@ -129,27 +145,15 @@ final class ChildCounter {
     return result;
   }
 
-  private Map<String, Long> countPassivated() {
-    Map<String, Long> beans = new TreeMap<>();
-    String from = null;
-    do {
-      PassivatedPage page = supervisor.passivatedChildren(from, SCAN_PAGE);
-      page.children()
-          .forEach(child -> child.bean().ifPresent(bean -> beans.merge(bean, 1L, Long::sum)));
-      from = page.next().orElse(null);
-    } while (from != null);
-    return beans;
-  }
-
   /** Returns a row for each bean that has children, passivated ones included, with the calls for its name. */
   List<Bean> beans(Function<String, TrafficReport.Calls> calls) {
     Count all = snapshot();
-    Map<String, Long> passivated = all.passivated() == 0 ? Map.of() : passivatedByBean.get();
+    Map<String, Long> idle = passivated() == 0 ? Map.of() : passivatedByBean.get();
     Map<String, Tally> tallies = new TreeMap<>(all.beans());
-    passivated.keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
+    idle.keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
     List<Bean> beans = new ArrayList<>();
-    tallies.forEach((name, tally) -> beans.add(
-        new Bean(name, tally.figures(), calls.apply(name), passivated.getOrDefault(name, 0L))));
+    tallies.forEach((name, tally) ->
+        beans.add(new Bean(name, tally.figures(), calls.apply(name), idle.getOrDefault(name, 0L))));
     return beans;
   }
 }

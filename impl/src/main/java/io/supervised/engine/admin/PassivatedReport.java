@@ -4,17 +4,15 @@ import io.supervised.PassivatedChild;
 import io.supervised.PassivatedPage;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminReports.Page;
-import java.util.ArrayList;
+import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Lists passivated children without activating them. They run on no node, so they have only a name and a bean. */
-record PassivatedReport(Supervisor supervisor) {
+record PassivatedReport(Supervisor supervisor, PassivatedChildren passivated) {
 
   static final String STATE = "PASSIVATED";
-
-  private static final int SCAN_PAGE = 1_000;
 
   /** Returns a page, or the first matches if there is a filter, as for other children. */
   Page children(Map<String, String> query, int limit) {
@@ -26,22 +24,12 @@ record PassivatedReport(Supervisor supervisor) {
       PassivatedPage page = supervisor.passivatedChildren(query.get("from"), limit);
       return new Page(rows(page.children()), page.next().isPresent(), page.next());
     }
-    List<PassivatedChild> found = new ArrayList<>();
-    String from = null;
-    do {
-      PassivatedPage page = supervisor.passivatedChildren(from, SCAN_PAGE);
-      page.children().stream().filter(child -> matches(child, query)).forEach(found::add);
-      from = page.next().orElse(null);
-    } while (from != null && found.size() <= limit);
+    String part = AdminReports.lowerCase(query.getOrDefault("name", ""));
+    List<PassivatedChild> found = passivated
+        .search(query.get("bean"), name -> AdminReports.lowerCase(name).contains(part), limit + 1)
+        .children();
     return new Page(
         rows(found.stream().limit(limit).toList()), found.size() > limit, Optional.empty());
-  }
-
-  private static boolean matches(PassivatedChild child, Map<String, String> query) {
-    String bean = child.bean().orElse("");
-    return bean.equalsIgnoreCase(query.getOrDefault("bean", bean))
-        && AdminReports.lowerCase(child.name())
-            .contains(AdminReports.lowerCase(query.getOrDefault("name", "")));
   }
 
   private static List<?> rows(List<PassivatedChild> children) {

@@ -63,7 +63,7 @@ record StatusReport(AdminContext node, ChildCounter counts) {
         supervisor.hasQuorum(),
         node.health().get().ready(),
         count.all().figures(),
-        count.passivated(),
+        counts.passivated(),
         node.certificates().stream()
             .map(each -> new Certificate(each.use(), each.expiry()))
             .toList(),

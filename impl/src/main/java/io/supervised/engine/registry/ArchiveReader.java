@@ -7,10 +7,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -98,9 +100,9 @@ public final class ArchiveReader {
   }
 
   /** As {@link EntryArchive#entries}; none until the archive is indexed. */
-  public Map<String, ChildEntry> entries(int segment) {
+  public Map<String, ChildEntry> entries(int segment, Collection<String> beans) {
     return isIndexed()
-        ? new SegmentListing(query(() -> archive.entries(segment)), 0).decoded()
+        ? new SegmentListing(query(() -> archive.entries(segment, beans)), 0).decoded()
         : Map.of();
   }
 
@@ -117,8 +119,9 @@ public final class ArchiveReader {
     }
   }
 
-  long countPassivated(Collection<String> exceptBeans) {
-    return query(() -> archive.countPassivated(exceptBeans));
+  /** Runs one of the counts; empty until the archive is indexed. */
+  <T> Optional<T> count(Function<EntryArchive, T> count) {
+    return isIndexed() ? Optional.of(query(() -> count.apply(archive))) : Optional.empty();
   }
 
   /** Removes the rows of these keys that were written before a horizon. */

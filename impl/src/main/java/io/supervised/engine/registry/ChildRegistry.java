@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +150,7 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** As {@link #in}, but with every acknowledged write; see {@link ReplicaGuard#read}. */
   public Map<String, ChildEntry> currentIn(int segment) {
-    Map<String, ChildEntry> rows = rowsIn(segment);
+    Map<String, ChildEntry> rows = rowsIn(segment, List.of());
     return overlay(rows, guard.read(segment, () -> list(segment, true)));
   }
 
@@ -271,26 +271,25 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** Visits the entries of all names, with their {@link RegistryKey}s. */
   public void forEach(BiConsumer<String, ChildEntry> action) {
-    if (!isIndexed()) {
+    forEach(List.of(), action);
+  }
+
+  /** The same for a caller that selects some beans, as with {@link #in}. */
+  public void forEach(Collection<String> beans, BiConsumer<String, ChildEntry> action) {
+    if (archive.filter(ArchiveReader::isIndexed).isEmpty()) {
       listAll(true, action);
       return;
     }
     for (int segment = 0; segment < requireNonNull(map).segmentCount(); segment++) {
-      Map<String, ChildEntry> entries = in(segment);
+      Map<String, ChildEntry> entries = in(segment, beans);
       entries.values().removeIf(ChildEntry::isUnreadable);
       entries.forEach(action);
     }
   }
 
-  private boolean isIndexed() {
-    return archive.filter(ArchiveReader::isIndexed).isPresent();
-  }
-
-  /** As {@link EntryArchive#countPassivated}; empty without an indexed archive. */
-  public OptionalLong countPassivated(Collection<String> exceptBeans) {
-    return isIndexed()
-        ? OptionalLong.of(archive.orElseThrow().countPassivated(exceptBeans))
-        : OptionalLong.empty();
+  /** Runs one of the counts of the archive; empty without an indexed archive. */
+  public <T> Optional<T> countIndexed(Function<EntryArchive, T> count) {
+    return archive.flatMap(reader -> reader.count(count));
   }
 
   /** As {@code forEach}, without evicted and archived children, all of which are passivated. Returns the number of evicted ones. */
@@ -308,15 +307,19 @@ public final class ChildRegistry implements AutoCloseable {
                 EntryCodec.read(key, frame).ifPresent(entry -> action.accept(key, entry)));
   }
 
-  /** All entries of a segment except states, by {@link RegistryKey}, with placeholders for those in the format of a newer version. */
-  public Map<String, ChildEntry> in(int segment) {
-    Map<String, ChildEntry> rows = rowsIn(segment);
+  /**
+   * All entries of a segment except states, by {@link RegistryKey}, with placeholders for those in the format of a newer version.
+   *
+   * @param beans unless empty, the archived children of other beans are not read
+   */
+  public Map<String, ChildEntry> in(int segment, Collection<String> beans) {
+    Map<String, ChildEntry> rows = rowsIn(segment, beans);
     return overlay(rows, list(segment, true));
   }
 
   /** Precedes the read of the data grid, which keeps a child for minutes after its passivation. */
-  private Map<String, ChildEntry> rowsIn(int segment) {
-    return archive.map(reader -> reader.entries(segment)).orElse(Map.of());
+  private Map<String, ChildEntry> rowsIn(int segment, Collection<String> beans) {
+    return archive.map(reader -> reader.entries(segment, beans)).orElse(Map.of());
   }
 
   private static Map<String, ChildEntry> overlay(

@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
  */
 public interface EntryArchive {
 
-  /** Whether all rows are indexed, which {@link #entries}, {@link #forEachDue} and {@link #countPassivated} require. Stays true. Never blocks. */
+  /** Whether all rows are indexed, which {@link #entries}, {@link #forEachDue} and the counts require. Stays true. Never blocks. */
   boolean isIndexed();
 
   /** The stored entries of those keys that have one. */
@@ -33,8 +33,12 @@ public interface EntryArchive {
    */
   Set<String> release(Map<String, byte[]> entries, Duration age);
 
-  /** The entries of a segment, without states. A child that stays passivated, or is activated meanwhile, is never missing. */
-  Map<String, byte[]> entries(int segment);
+  /**
+   * The entries of a segment, without states. A child that stays passivated, or is activated meanwhile, is never missing.
+   *
+   * @param beans unless empty, the passivated children of other beans are left out
+   */
+  Map<String, byte[]> entries(int segment, Collection<String> beans);
 
   /**
    * Visits the passivated children of a segment in the order of their due times, until the action returns false. A child with cron ticks or
@@ -44,6 +48,20 @@ public interface EntryArchive {
    */
   void forEachDue(int segment, long fromMillis, BiPredicate<String, byte[]> more);
 
-  /** The number of passivated children, or with beans, of those that are known to have another bean. */
-  long countPassivated(Collection<String> exceptBeans);
+  /**
+   * The number of passivated children.
+   *
+   * @param supervisorPrefix the name of a supervisor and a colon, or empty for all children
+   */
+  long countPassivated(String supervisorPrefix);
+
+  /** The numbers of passivated children by the name of their bean, where that is recorded. */
+  Map<String, Long> countPassivatedByBean();
+
+  /**
+   * The number of active and passivated entities at one instant, except for those that are placed or moving.
+   *
+   * @param prefix the start of their full names, up to and including the slash
+   */
+  long countEntities(Collection<String> beans, String prefix);
 }

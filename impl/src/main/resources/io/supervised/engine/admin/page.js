@@ -258,7 +258,8 @@ async function poll(show, millis) {
   if (!document.hidden || show === showStatus) {
     await attempt(show);
   }
-  setTimeout(poll, Math.max(millis, 2 * (performance.now() - begun)), show, millis);
+  const rest = [showChildren, showResults].includes(show) ? 10 : 2; // a search may read all passivated children
+  setTimeout(poll, Math.max(millis, rest * (performance.now() - begun)), show, millis);
 }
 
 const DONE = {drain: 'The drain has started.', resume: 'The node accepts children again.', rebalance: 'Rebalancing has started.'};

@@ -28,6 +28,7 @@ public class AdminEndpointTest {
           AdminRoutes.of(new AdminContext(
               "endpoint-test",
               null,
+              null,
               (children, busiest) -> Map.of(),
               Map::of,
               new RecentEvents(Clock.systemUTC()),

@@ -132,7 +132,7 @@ class ChildRegistryTest {
   void an_entry_in_a_newer_format_is_visible_only_to_the_holder_of_its_segment() {
     registry.open(map, listener);
     map.entries.put("x", new byte[] {99, 1, 2, 3});
-    assertThat(registry.in(1)).containsExactly(Map.entry("x", ChildEntry.unreadable()));
+    assertThat(registry.in(1, List.of())).containsExactly(Map.entry("x", ChildEntry.unreadable()));
     assertThat(registry.currentInGrid("x")).contains(ChildEntry.unreadable());
     assertThat(registry.entry("x")).isEmpty();
     assertThat(registry.of("x")).isEmpty();

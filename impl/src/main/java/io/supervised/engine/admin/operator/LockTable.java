@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -54,15 +53,15 @@ public record LockTable(
       Optional<String> owner,
       Optional<Instant> since) {}
 
-  /** Returns the held locks, sorted by name. Scans the registry. */
+  /** Returns the held locks, sorted by name. Reads the state of every lock, because a held one may be passivated. */
   public List<HeldLock> held() {
-    Set<String> names = new TreeSet<>();
-    lookup.registry().forEach((key, entry) -> {
+    Map<String, HeldLock> held = new TreeMap<>();
+    lookup.registry().forEach(List.of(BEAN), (key, entry) -> {
       if (key.startsWith(PREFIX)) {
-        names.add(key.substring(PREFIX.length()));
+        find(key.substring(PREFIX.length())).ifPresent(lock -> held.put(lock.name(), lock));
       }
     });
-    return names.stream().flatMap(name -> find(name).stream()).toList();
+    return List.copyOf(held.values());
   }
 
   /** Returns the lock if a member of the cluster holds it. */

@@ -19,6 +19,8 @@ public final class EntryIndexes {
       "segment_no INTEGER",
       "indexed_newness VARCHAR(200)",
       "bean_hash VARCHAR(16)",
+      "supervisor_hash VARCHAR(16)",
+      "type_hash VARCHAR(16)",
       "due_at NUMERIC(19)",
       "round_no NUMERIC(19)");
 
@@ -35,7 +37,7 @@ public final class EntryIndexes {
 
   private static final List<Index> INDEXES = List.of(
       new Index("supervised_entry_due", "segment_no, due_at"),
-      new Index("supervised_entry_bean", "bean_hash"),
+      new Index("supervised_entry_bean", "bean_hash, supervisor_hash, type_hash"),
       new Index("supervised_entry_round", "round_no"));
 
   private EntryIndexes() {}

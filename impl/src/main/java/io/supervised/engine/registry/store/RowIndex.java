@@ -9,8 +9,10 @@ import io.supervised.engine.registry.store.EntryTable.Row;
 import java.io.UncheckedIOException;
 import java.sql.Types;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +41,14 @@ final class RowIndex {
       new Column("segment_no", Types.INTEGER),
       new Column("indexed_newness", Types.VARCHAR),
       new Column("bean_hash", Types.VARCHAR),
+      new Column("supervisor_hash", Types.VARCHAR),
+      new Column("type_hash", Types.VARCHAR),
       new Column("due_at", Types.BIGINT),
       new Column("round_no", Types.BIGINT));
 
-  private static final int BEAN_HASH_LENGTH = 16;
+  private static final int HASH_LENGTH = 16;
+  private static final char SUPERVISOR_END = ':';
+  private static final char TYPE_END = '/';
 
   private RowIndex() {}
 
@@ -56,24 +62,58 @@ final class RowIndex {
           || (entry != null
               && entry.desired() instanceof DesiredState.SavedState saved
               && !saved.startId().equals(DesiredState.NO_OPERATION));
-      return Arrays.asList(dependent ? DEPENDENT : RESIDENT, segment, null, null, null, null);
-    } else if (entry == null || !entry.isPassivated()) {
-      return Arrays.asList(RESIDENT, segment, row.newness(), null, null, null);
+      return unnamed(dependent ? DEPENDENT : RESIDENT, segment, null);
+    } else if (entry == null
+        || !(entry.isPassivated() || entry.desired() instanceof DesiredState.Started)) {
+      return unnamed(RESIDENT, segment, row.newness());
     }
+    boolean passivated = entry.isPassivated();
+    boolean placed = RegistryKey.segment(key).isPresent();
     long due =
         entry.history().ticks().isEmpty() && entry.parked() == 0 ? entry.work().due() : 0;
     return Arrays.asList(
-        PASSIVATED,
+        passivated ? PASSIVATED : RESIDENT,
         segment,
         row.newness(),
-        entry.storedSpec().map(spec -> beanHash(spec.bean())).orElse(null),
-        due == PendingWork.NEVER ? null : due,
-        RegistryKey.segment(key).isPresent() ? null : entry.written().grant().round());
+        entry.storedSpec().map(spec -> hash(spec.bean())).orElse(null),
+        hashThrough(SUPERVISOR_END, RegistryKey.name(key)),
+        placed ? null : hashThrough(TYPE_END, key),
+        !passivated || due == PendingWork.NEVER ? null : due,
+        !passivated || placed ? null : entry.written().grant().round());
+  }
+
+  private static List<@Nullable Object> unnamed(int status, int segment, @Nullable String newness) {
+    return Arrays.asList(status, segment, newness, null, null, null, null, null);
+  }
+
+  /** The condition for the children of some beans; empty without beans. A hash is hexadecimal, and therefore safe as a literal. */
+  static String ofBeans(Collection<String> beans) {
+    return beans.isEmpty()
+        ? ""
+        : beans.stream()
+            .map(RowIndex::hash)
+            .collect(Collectors.joining("', '", " AND bean_hash IN ('", "')"));
+  }
+
+  /** The condition for the names of a supervisor; empty if the prefix names none. */
+  static String ofSupervisor(String prefix) {
+    String hash = hashThrough(SUPERVISOR_END, prefix);
+    return hash == null ? "" : " AND supervisor_hash = '" + hash + "'";
+  }
+
+  /** The condition for the entities with a prefix, except for placed ones. */
+  static String ofType(String prefix) {
+    return ofSupervisor(prefix) + " AND type_hash = '" + hashThrough(TYPE_END, prefix) + "'";
+  }
+
+  private static @Nullable String hashThrough(char separator, String name) {
+    int end = name.indexOf(separator);
+    return end < 0 ? null : hash(name.substring(0, end + 1));
   }
 
   /** A hash, since a name has no maximum length, and databases differ in which names they treat as equal. */
-  static String beanHash(String bean) {
-    return EntryTable.sha256(bean).substring(0, BEAN_HASH_LENGTH);
+  private static String hash(String name) {
+    return EntryTable.sha256(name).substring(0, HASH_LENGTH);
   }
 
   static Optional<ChildEntry> decode(EntryChange change) {

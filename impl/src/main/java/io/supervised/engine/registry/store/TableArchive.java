@@ -5,7 +5,9 @@ import static io.supervised.engine.registry.store.RowIndex.RESIDENT;
 
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryArchive;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import java.sql.Connection;
@@ -116,13 +118,13 @@ final class TableArchive implements EntryArchive {
   }
 
   @Override
-  public Map<String, byte[]> entries(int segment) {
+  public Map<String, byte[]> entries(int segment, Collection<String> beans) {
     return query(connection -> {
       Map<String, byte[]> entries = new HashMap<>();
-      for (int status : List.of(PASSIVATED, RESIDENT)) { // in the order of an activation
-        table.read(
-            connection, " AND status = " + status + " AND segment_no = " + segment, entries::put);
-      }
+      String status = " AND segment_no = " + segment + " AND status = ";
+      // in the order of an activation
+      table.read(connection, status + PASSIVATED + RowIndex.ofBeans(beans), entries::put);
+      table.read(connection, status + RESIDENT, entries::put);
       entries.keySet().removeIf(RegistryKey::isState);
       return entries;
     });
@@ -157,14 +159,42 @@ final class TableArchive implements EntryArchive {
   }
 
   @Override
-  public long countPassivated(Collection<String> exceptBeans) {
-    String sql = "SELECT COUNT(*)" + OF_PASSIVATED
-        + (exceptBeans.isEmpty()
-            ? ""
-            : exceptBeans.stream()
-                .map(RowIndex::beanHash) // hexadecimal, so safe as a literal
-                .collect(Collectors.joining("', '", " AND bean_hash NOT IN ('", "')")));
-    return query(connection -> EntryTable.number(connection, sql, table.origin().cluster()));
+  public long countPassivated(String supervisorPrefix) {
+    String condition = " AND status = " + PASSIVATED + RowIndex.ofSupervisor(supervisorPrefix);
+    return query(connection -> table.count(connection, condition));
+  }
+
+  @Override
+  public long countEntities(Collection<String> beans, String prefix) {
+    String condition = " AND status IN (" + RESIDENT + ", " + PASSIVATED + ")"
+        + RowIndex.ofBeans(beans) + RowIndex.ofType(prefix);
+    return query(connection -> table.count(connection, condition));
+  }
+
+  /** The index has only the hash of a bean, so one entry of each group supplies the name. */
+  @Override
+  public Map<String, Long> countPassivatedByBean() {
+    return query(connection -> {
+      Map<String, Long> byHash = new HashMap<>();
+      EntryTable.query(
+          connection,
+          "SELECT bean_hash, COUNT(*)" + OF_PASSIVATED
+              + " AND bean_hash IS NOT NULL GROUP BY bean_hash",
+          List.of(table.origin().cluster()),
+          row -> byHash.put(row.getString(1), row.getLong(2)));
+      Map<String, Long> byName = new HashMap<>();
+      for (Map.Entry<String, Long> group : byHash.entrySet()) {
+        table.read(
+            connection,
+            " AND status = " + PASSIVATED + " AND bean_hash = '" + group.getKey()
+                + "' ORDER BY supervisor_hash, type_hash"
+                + Dialect.of(connection).limit(1),
+            (key, entry) -> EntryCodec.read(key, entry)
+                .flatMap(ChildEntry::storedSpec)
+                .ifPresent(spec -> byName.put(spec.bean(), group.getValue())));
+      }
+      return byName;
+    });
   }
 
   private <V> V query(TransactionRunner.Work<V> work) {

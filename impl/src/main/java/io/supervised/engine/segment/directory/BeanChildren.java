@@ -6,8 +6,9 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ public final class BeanChildren {
       int limit,
       BiFunction<String, ChildEntry, T> element,
       BiFunction<List<T>, Optional<String>, P> page) {
-    return new ChildPager(segments, registry::in)
+    return new ChildPager(segments, segment -> registry.in(segment, beanNames))
         .read(
             from,
             limit,
@@ -50,11 +51,23 @@ public final class BeanChildren {
   }
 
   public long count() {
-    return IntStream.range(0, segments)
-        .mapToLong(segment -> registry.in(segment).entrySet().stream()
-            .filter(each -> find(each.getKey(), each.getValue()).isPresent())
-            .count())
-        .sum();
+    Optional<Long> unplaced =
+        registry.countIndexed(archive -> archive.countEntities(beanNames, prefix));
+    AtomicLong count = new AtomicLong(unplaced.orElse(0L));
+    BiConsumer<String, ChildEntry> counter =
+        (key, entry) -> find(key, entry).ifPresent(found -> count.incrementAndGet());
+    if (unplaced.isEmpty()) {
+      for (int segment = 0; segment < segments; segment++) {
+        registry.in(segment, beanNames).forEach(counter);
+      }
+    } else {
+      registry.forEachResident((key, entry) -> {
+        if (isElsewhere(entry)) {
+          counter.accept(key, entry);
+        }
+      });
+    }
+    return count.get();
   }
 
   /** A child is listed in the segment that its name hashes to, so that it appears once even while it moves. */
@@ -62,9 +75,12 @@ public final class BeanChildren {
     if (!key.startsWith(prefix) || RegistryKey.segment(key).isPresent()) {
       return Optional.empty();
     }
-    boolean elsewhere = entry.desired() instanceof DesiredState.Placed
+    return (isElsewhere(entry) ? registry.of(key) : Optional.of(entry)).filter(this::isOfBean);
+  }
+
+  private static boolean isElsewhere(ChildEntry entry) {
+    return entry.desired() instanceof DesiredState.Placed
         || entry.desired() instanceof DesiredState.Moved;
-    return (elsewhere ? registry.of(key) : Optional.of(entry)).filter(this::isOfBean);
   }
 
   private boolean isOfBean(ChildEntry entry) {

@@ -137,7 +137,7 @@ public final class Directory {
     int segment = segmentOf(child);
     return segment == HeldSegments.LOCAL
         ? List.of()
-        : registry.in(segment % segments).entrySet().stream()
+        : registry.in(segment % segments, List.of()).entrySet().stream()
             .filter(each -> isNear(each.getValue(), child))
             .map(each -> RegistryKey.name(each.getKey()))
             .sorted()
@@ -256,7 +256,7 @@ public final class Directory {
   }
 
   public PassivatedChildren passivated() {
-    return new PassivatedChildren(registry, new ChildPager(segments, registry::in));
+    return new PassivatedChildren(registry, segments);
   }
 
   public Set<String> localChildren() {

@@ -4,23 +4,28 @@ import io.supervised.PassivatedChild;
 import io.supervised.PassivatedPage;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Answers questions about passivated children from the registry. Thread-safe. */
 public final class PassivatedChildren {
   private final ChildRegistry registry;
-  private final ChildPager pages;
+  private final int segments;
 
-  PassivatedChildren(ChildRegistry registry, ChildPager pages) {
+  PassivatedChildren(ChildRegistry registry, int segments) {
     this.registry = registry;
-    this.pages = pages;
+    this.segments = segments;
   }
 
   public boolean contains(String name) {
@@ -28,24 +33,75 @@ public final class PassivatedChildren {
   }
 
   public PassivatedPage page(@Nullable String from, int limit, SupervisorScope scope) {
-    return pages.read(
-        from, limit, (key, entry) -> describe(key, entry, scope), PassivatedPage::new);
+    return read(List.of(), from, limit, (key, entry) -> describe(key, entry, scope));
+  }
+
+  /**
+   * The first children that match, by their full names.
+   *
+   * @param bean the name of their bean in any case, or null for all beans
+   */
+  public PassivatedPage search(@Nullable String bean, Predicate<String> name, int limit) {
+    List<String> beans = new ArrayList<>();
+    if (bean != null) {
+      beans.add(bean);
+      registry.countIndexed(EntryArchive::countPassivatedByBean).stream()
+          .flatMap(counts -> counts.keySet().stream())
+          .filter(bean::equalsIgnoreCase)
+          .forEach(beans::add);
+    }
+    SupervisorScope all = SupervisorScope.unnamed(Set.of());
+    return read(
+        beans,
+        null,
+        limit,
+        (key, entry) -> describe(key, entry, all)
+            .filter(child -> bean == null || bean.equalsIgnoreCase(child.bean().orElse("")))
+            .filter(child -> name.test(child.name())));
+  }
+
+  private PassivatedPage read(
+      List<String> beans, @Nullable String from, int limit, ChildPager.View<PassivatedChild> view) {
+    return new ChildPager(segments, segment -> registry.in(segment, beans))
+        .read(from, limit, view, PassivatedPage::new);
   }
 
   public long count(SupervisorScope scope) {
+    return registry.countIndexed(archive -> count(archive, scope)).orElseGet(() -> scan(scope));
+  }
+
+  /** The unnamed supervisor has the names that no other has. */
+  private static long count(EntryArchive archive, SupervisorScope scope) {
+    long ofOthers = scope.supervisors().stream()
+        .filter(other -> scope.prefix().isEmpty())
+        .mapToLong(other -> archive.countPassivated(scope.named(other).prefix()))
+        .sum();
+    return Math.max(0, archive.countPassivated(scope.prefix()) - ofOthers);
+  }
+
+  private long scan(SupervisorScope scope) {
     AtomicLong count = new AtomicLong();
     BiConsumer<String, ChildEntry> counter =
         (key, entry) -> describe(key, entry, scope).ifPresent(child -> count.incrementAndGet());
-    if (scope
-        .supervisors()
-        .isEmpty()) { // all names are in this scope, so evicted ones need not be read
-      OptionalLong indexed = registry.countPassivated(Set.of());
-      count.addAndGet(
-          indexed.isPresent() ? indexed.getAsLong() : registry.forEachResident(counter));
+    if (scope.supervisors().isEmpty()) {
+      // all names are in this scope, so evicted ones need not be read
+      count.addAndGet(registry.forEachResident(counter));
     } else {
       registry.forEach(counter);
     }
     return count.get();
+  }
+
+  /** The numbers of children of all supervisors, by the name of their bean where that is recorded. */
+  public Map<String, Long> countByBean() {
+    return registry.countIndexed(EntryArchive::countPassivatedByBean).orElseGet(() -> {
+      Map<String, Long> beans = new HashMap<>();
+      registry.forEach((key, entry) -> entry
+          .storedSpec()
+          .filter(spec -> entry.isPassivated())
+          .ifPresent(spec -> beans.merge(spec.bean(), 1L, Long::sum)));
+      return beans;
+    });
   }
 
   private static Optional<PassivatedChild> describe(

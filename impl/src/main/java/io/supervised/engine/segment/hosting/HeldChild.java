@@ -69,7 +69,7 @@ public final class HeldChild {
     }
     visited.join().forEach(select);
     if (beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent())) {
-      forEachPassivated(host, (child, entry) -> {
+      forEachPassivated(host, names, (child, entry) -> {
         if (!wanted.containsKey(child)) {
           select.accept(child, entry);
         }
@@ -77,13 +77,14 @@ public final class HeldChild {
     }
   }
 
-  /** Visits the passivated children of this node, one segment at a time. */
-  private static void forEachPassivated(SegmentHost host, BiConsumer<String, ChildEntry> action) {
+  /** Visits the passivated children of this node, at least those of some beans, one segment at a time. */
+  private static void forEachPassivated(
+      SegmentHost host, Set<String> beans, BiConsumer<String, ChildEntry> action) {
     for (HostedSegment segment : host.held()) {
       Map<String, ChildEntry> entries = new HashMap<>();
       segment.supervisor().forEachPassivated(entries::put);
       if (segment.supervisor().isOpen() && segment.storage().evicts()) {
-        host.reader().passivated(segment.number).forEach(entries::putIfAbsent);
+        host.reader().passivated(segment.number, beans).forEach(entries::putIfAbsent);
       }
       entries.values().removeIf(entry -> !entry.isPassivated());
       entries.forEach(action);

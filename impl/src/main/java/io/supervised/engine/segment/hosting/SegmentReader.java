@@ -14,6 +14,7 @@ import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,11 +132,11 @@ final class SegmentReader {
     return read;
   }
 
-  /** Reads the passivated children of a segment, wherever they are kept. Blocks. */
-  Map<String, ChildEntry> passivated(int segment) {
+  /** Reads the passivated children of a segment, wherever they are kept, at least those of some beans. Blocks. */
+  Map<String, ChildEntry> passivated(int segment, Collection<String> beans) {
     TombstoneHorizon horizon = horizon(segment);
     Map<String, ChildEntry> entries = new HashMap<>(
-        archiveOf(segment).map(archive -> archive.entries(segment)).orElse(Map.of()));
+        archiveOf(segment).map(archive -> archive.entries(segment, beans)).orElse(Map.of()));
     entries
         .entrySet()
         .removeIf(row -> segmentOfKey(row.getKey()) != segment || horizon.hides(row.getValue()));

@@ -7,6 +7,7 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
@@ -18,15 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 
 /** Finds stored states whose bean no member has, or has without state. One member scans for the whole cluster. Thread-safe. */
 public final class UnclaimedStates {
@@ -38,11 +36,15 @@ public final class UnclaimedStates {
   /** Without a change of membership, only the restore of a backup can add such states. */
   private static final int CHECKS_WITHOUT_FINDINGS = 300;
 
+  /** Limits repeated scans, as those of a removed bean with very many children, to a tenth of the time. */
+  private static final int REST_FACTOR = 10;
+
   private final Supplier<State> state;
   private final RegistryLookup lookup;
   private final AtomicBoolean scanning = new AtomicBoolean();
   private volatile Map<String, Problem> problems = Map.of();
   private volatile List<Member> scannedFor = List.of();
+  private volatile long restsUntil = System.nanoTime();
   private int checks;
 
   private record Unclaimed(String example, long count) {}
@@ -61,7 +63,8 @@ public final class UnclaimedStates {
   public void check(Executor blocking) {
     State now = state.get();
     boolean due = !scannedFor.equals(now.members())
-        || ++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS) == 0;
+        || (++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS) == 0
+            && System.nanoTime() - restsUntil >= 0);
     if (due
         && now.hasQuorum()
         && lookup.registry().isOpen()
@@ -71,9 +74,11 @@ public final class UnclaimedStates {
   }
 
   private void update(State now) {
+    long begun = System.nanoTime();
     try {
       report(now.members().get(0).id().equals(now.self().id()) ? scan(now.members()) : Map.of());
       scannedFor = now.members();
+      restsUntil = begun + REST_FACTOR * (System.nanoTime() - begun);
     } catch (RuntimeException unavailable) {
       OperationLog.CHILD_LOG.debug(
           "The scan for unclaimed states failed, and is repeated", unavailable);
@@ -104,14 +109,17 @@ public final class UnclaimedStates {
             bean,
             new Unclaimed(RegistryKey.name(key), 1),
             (first, next) -> new Unclaimed(first.example(), first.count() + 1)));
-    // An archive may be very large, so it is read only for a bean that no member has.
-    Set<String> present = members.stream()
-        .flatMap(member -> BeanLabels.beansOf(member).stream())
-        .collect(Collectors.toSet());
-    if (lookup.registry().countPassivated(present).equals(OptionalLong.of(0))) {
+    // An archive may be very large, so it is read only for the beans that no member has.
+    Optional<List<String>> absent = lookup
+        .registry()
+        .countIndexed(EntryArchive::countPassivatedByBean)
+        .map(counts -> counts.keySet().stream()
+            .filter(bean -> members.stream().allMatch(member -> BeanLabels.lacks(member, bean)))
+            .toList());
+    if (absent.filter(List::isEmpty).isPresent()) {
       lookup.registry().forEachResident(check);
     } else {
-      lookup.registry().forEach(check);
+      lookup.registry().forEach(absent.orElse(List.of()), check);
     }
     return found;
   }

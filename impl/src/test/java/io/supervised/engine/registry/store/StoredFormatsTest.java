@@ -10,6 +10,8 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.io.InputStream;
@@ -61,7 +63,7 @@ class StoredFormatsTest {
     assertThat(opened.backend().problems()).isEmpty();
   }
 
-  /** The table has an active, a placed and two archived children, a page of receipts, the marker, the timeline and the floor. */
+  /** The table has an active, a placed and three archived children, a page of receipts, the second horizon, the marker, the timeline and the floor. */
   @Test
   void an_indexed_table_is_loaded_and_queried_through_its_columns() throws Exception {
     try (TestDatabase database = new TestDatabase();
@@ -71,18 +73,27 @@ class StoredFormatsTest {
       Store store = Store.in(database::source, "shop", 64, Clock.systemUTC())
           .with(new FailurePolicy(true, Duration.ofSeconds(10)));
       String placed = RegistryKey.placed(3, "placed");
+      String horizon = TombstoneHorizon.stateKey(TombstoneHorizon.RESIDENT_NAME, 7, name -> 3);
 
-      assertThat(store.open("a"))
+      Map<String, byte[]> loaded = store.open("a");
+      assertThat(loaded)
           .containsOnlyKeys(
-              "active", RegistryKey.stateOf("active"), placed, RegistryKey.stateOf(placed));
+              "active",
+              RegistryKey.stateOf("active"),
+              placed,
+              RegistryKey.stateOf(placed),
+              horizon);
+      assertThat(TombstoneHorizon.of(entry(loaded, horizon)).until())
+          .isEqualTo(TestEntries.written(1, 7));
       assertThat(store.lastArchivedRound()).isEqualTo(9);
       EntryArchive archive = store.archive().orElseThrow();
       assertThat(archive.read(List.of("idle", RegistryKey.stateOf("idle")))).hasSize(2);
       List<String> due = new ArrayList<>();
       archive.forEachDue(7, 0, (key, entry) -> due.add(key));
       assertThat(due).containsExactly("due");
-      assertThat(archive.countPassivated(List.of("cart"))).isZero();
-      assertThat(archive.countPassivated(List.of("bill"))).isEqualTo(3);
+      assertThat(archive.countPassivatedByBean()).isEqualTo(Map.of("cart", 4L));
+      assertThat(archive.countPassivated("eu:")).isEqualTo(1);
+      assertThat(archive.countEntities(List.of("cart"), "eu:cart/")).isEqualTo(1);
     }
   }
 

@@ -14,6 +14,8 @@ import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.Version;
 import io.supervised.engine.testing.LogCapture;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -25,9 +27,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +68,9 @@ class TableArchiveTest {
   void real_servers_index_a_released_table(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       migratesAndAnswers(server.source());
+      countsByName(server.source());
       lossIsReported(server.source());
+      frozenNodeRevivesNothing(server.source());
       stores.forEach(Store::close);
     }
   }
@@ -104,13 +109,13 @@ class TableArchiveTest {
     released.write(all);
     EntryArchive archive = archive(indexed(source));
 
-    assertThat(archive.countPassivated(Set.of())).isEqualTo(CHILDREN + 1);
-    assertThat(archive.countPassivated(Set.of("Cart"))).isEqualTo(CHILDREN + 1);
-    assertThat(archive.countPassivated(Set.of("cart", "other"))).isZero();
-    assertThat(archive.entries(SEGMENT))
+    assertThat(archive.countPassivated("")).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivatedByBean()).isEqualTo(Map.of("cart", CHILDREN + 1L));
+    assertThat(archive.entries(SEGMENT, List.of("cart", "other")))
         .hasSizeGreaterThanOrEqualTo(CHILDREN)
         .containsKey("cart-0");
-    assertThat(archive.entries(3)).containsOnlyKeys(PLACED);
+    assertThat(archive.entries(SEGMENT, List.of("Cart"))).containsOnlyKeys("active");
+    assertThat(archive.entries(3, List.of())).containsOnlyKeys(PLACED);
     assertThat(archive.read(List.of("cart-5", PAGE, "unknown"))).containsOnlyKeys("cart-5", PAGE);
     assertThat(dueTimes(archive, 1_001, Long.MAX_VALUE))
         .isEqualTo(LongStream.range(2, CHILDREN)
@@ -128,13 +133,65 @@ class TableArchiveTest {
 
     write(lenient, "cart-0", EntryCodec.of(TestEntries.started(3, 1)));
     write(restarted, "new", passivated(3, 5));
-    assertThat(archive.countPassivated(Set.of())).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivated("")).isEqualTo(CHILDREN + 1);
     assertThat(dueTimes(archive, 0, 1_000)).containsExactly(5L, 1_000L);
 
     Map<String, byte[]> late = Map.of("cart-1", passivated(4, 6));
     released.write(late);
     assertThat(archive.release(late, Duration.ZERO)).containsOnly("cart-1");
     assertThat(dueTimes(archive, 0, 1_000)).containsExactly(5L, 6L, 1_001L);
+  }
+
+  @Test
+  void entities_and_the_children_of_a_supervisor_are_counted_by_the_index() {
+    countsByName(database.source());
+  }
+
+  private void countsByName(DataSource source) {
+    Store store = indexed(source);
+    Stream.of("cart/1", "cart/eu:2", "Cart/3", "eu:cart/1", "eu:4", "EU:5")
+        .forEach(name -> write(store, name, passivated(1, NEVER)));
+    write(store, "cart/active", EntryCodec.of(TestEntries.started(1, 1)));
+    write(store, "cart/ended", EntryCodec.of(TestEntries.ended(1, 1)));
+    write(store, "cart/moving", EntryCodec.of(TestEntries.moved(1, 3)));
+    write(store, RegistryKey.placed(3, "eu:cart/placed"), passivated(1, NEVER));
+    EntryArchive archive = archive(store);
+
+    assertThat(archive.countEntities(List.of("cart"), "cart/")).isEqualTo(3);
+    assertThat(archive.countEntities(List.of("cart"), "eu:cart/")).isEqualTo(1);
+    assertThat(archive.countEntities(List.of("other"), "cart/")).isZero();
+    assertThat(archive.countPassivated("eu:")).isEqualTo(3);
+  }
+
+  @Test
+  void a_node_that_freezes_before_its_write_revives_no_purged_child() {
+    frozenNodeRevivesNothing(database.source());
+  }
+
+  private void frozenNodeRevivesNothing(DataSource source) {
+    Store holder = start(source, REFUSE);
+    AtomicBoolean armed = new AtomicBoolean();
+    Store frozen = start(
+        Intercepted.of(DataSource.class, source, (operation, arguments, real) -> {
+          if (operation.getName().equals("prepareStatement")
+              && String.valueOf(arguments[0]).matches(".*INSERT INTO supervised_entry.*status.*")
+              && armed.getAndSet(false)) {
+            Version purge = TestEntries.written(1, 7);
+            write(
+                holder,
+                TombstoneHorizon.stateKey(TombstoneHorizon.RESIDENT_NAME, SEGMENT, name -> SEGMENT),
+                EntryCodec.of(new TombstoneHorizon(purge).entry(purge)));
+          }
+          return real.proceed();
+        }),
+        REFUSE);
+
+    armed.set(true);
+    write(frozen, "purged", passivated(1, NEVER));
+    write(frozen, "restored", passivated(2, NEVER));
+
+    assertThat(armed).isFalse();
+    assertThat(archive(holder).read(List.of("purged", "restored"))).containsOnlyKeys("restored");
   }
 
   @Test
@@ -157,7 +214,7 @@ class TableArchiveTest {
       script.execute(EntryIndexes.script(Dialect.H2, true));
 
       await().atMost(SOON).until(archive(store)::isIndexed);
-      assertThat(archive(store).countPassivated(Set.of("other"))).isEqualTo(2);
+      assertThat(archive(store).countPassivated("")).isEqualTo(2);
     } finally {
       log.close();
     }
