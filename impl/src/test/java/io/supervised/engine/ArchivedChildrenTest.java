@@ -14,6 +14,7 @@ import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.options.SupervisionOptions;
@@ -58,6 +59,7 @@ class ArchivedChildrenTest {
 
   private final TestNodes nodes = new TestNodes("archive-test");
   private final TestDatabase database = new TestDatabase();
+  private DataSource table = database.source();
   private boolean partitioned;
   private volatile boolean outage;
 
@@ -73,6 +75,10 @@ class ArchivedChildrenTest {
   void archived_children_survive_a_failover_and_a_restart_that_loads_none_of_them(
       boolean withOneCopy) {
     partitioned = withOneCopy;
+    failOverAndRestart();
+  }
+
+  private ClusterSupervisor failOverAndRestart() {
     ClusterSupervisor a = start("a", true);
     countTo(1, a);
     ClusterSupervisor b = start("b", true);
@@ -94,6 +100,23 @@ class ArchivedChildrenTest {
         .noneMatch(name ->
             registry.currentInGrid(name).isPresent() || registry.gridState(name).isPresent());
     countTo(3, restarted);
+    return restarted;
+  }
+
+  @Test
+  @Tag("processes")
+  void archived_children_survive_a_failover_a_restart_and_a_purge_on_mariadb() throws Exception {
+    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.MARIADB)) {
+      table = server.source();
+      ClusterSupervisor node = failOverAndRestart();
+      archive(NAMES, node);
+      List<String> remaining = NAMES.subList(0, 8);
+      terminateAndPurge(node, remaining);
+      NAMES.forEach(name -> assertThat(StoredCounter.read(node, name))
+          .as(name)
+          .isEqualTo(remaining.contains(name) ? 3 : 0));
+      node.close();
+    }
   }
 
   @Test
@@ -243,13 +266,12 @@ class ArchivedChildrenTest {
 
   private ClusterSupervisor start(String name, boolean refuse) {
     ClusterOptions usual = nodes.options();
-    DataSource source =
-        Intercepted.of(DataSource.class, database.source(), (operation, arguments, real) -> {
-          if (outage && operation.getName().startsWith("execute")) {
-            throw new SQLException("connection lost", "08006");
-          }
-          return real.proceed();
-        });
+    DataSource source = Intercepted.of(DataSource.class, table, (operation, arguments, real) -> {
+      if (outage && operation.getName().startsWith("execute")) {
+        throw new SQLException("connection lost", "08006");
+      }
+      return real.proceed();
+    });
     ClusterOptions options = new ClusterOptions(
             usual.name(), usual.discovery(), 4, false, usual.startTimeout())
         .with(Store.in(() -> source, usual.name(), 4, Clock.systemUTC())

@@ -6,6 +6,7 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 import io.supervised.ClusterNode;
 import io.supervised.RestartLimit;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -150,8 +151,15 @@ public final class TestNodes implements AutoCloseable {
 
   private static boolean seesAllShares(ClusterSupervisor node, int nodes) {
     Set<ClusterNode> owners = new HashSet<>();
+    Set<Integer> segments = new HashSet<>();
     for (int number = 0; number < NAMES_IN_ALL_SEGMENTS; number++) {
       String name = "any-" + number;
+      // one name for each segment, because an explanation may query the store
+      if (!DeliveryControl.probe(node)
+          .map(probe -> segments.add(probe.node().directory().segmentOf(name)))
+          .orElse(true)) {
+        continue;
+      }
       Optional<ClusterNode> owner = node.nodeFor(name);
       if (!owner.equals(node.explain(name).candidates().stream().findFirst())) {
         return false;

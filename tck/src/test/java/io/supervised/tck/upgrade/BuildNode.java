@@ -44,7 +44,12 @@ public final class BuildNode {
             .disableDiscovery()
             .addExtensions(extensions())
             .addBeanClasses(
-                Tally.class, Basket.class, Wallet.class, FencedLocks.class, LockChild.class)
+                Tally.class,
+                Basket.class,
+                Wallet.class,
+                Database.class,
+                FencedLocks.class,
+                LockChild.class)
             .initialize();
         BufferedReader orders =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
@@ -81,6 +86,7 @@ public final class BuildNode {
           Integer.toString(supervisor.child(Tally.class, order[1]).call(tally -> tally.add(1)));
         case "where" -> supervisor.whereIs(order[1]).map(ClusterNode::name).orElse("nowhere");
         case "children" -> Long.toString(supervisor.countChildren());
+        case "passivated" -> Long.toString(supervisor.countPassivatedChildren());
         case "put" -> Integer.toString(supervisor.child(Basket.class, order[1]).call(Basket::put));
         case "owner" -> supervisor.nodeFor(order[1]).map(ClusterNode::name).orElse("nobody");
         case "open" ->

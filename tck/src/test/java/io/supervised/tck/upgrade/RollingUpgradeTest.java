@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -209,6 +210,53 @@ class RollingUpgradeTest {
     booksBecome("[a, b, c, d, e] [a, b, c, d, e] [x, y]", next);
     allAnswer(next, "pay a ", "1");
     allAnswer(next, "pay d ", "4");
+  }
+
+  @Test
+  void a_strict_database_store_is_indexed_once_the_previous_build_has_left() throws IOException {
+    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
+      String[] store = {
+        "-D" + Database.URL + "=" + server.url(),
+        "-Dsupervised.store.data-source=" + Database.NAME,
+        "-Dsupervised.store.on-failure=refuse"
+      };
+      int level = BuildProcess.PREVIOUS_LEVEL;
+      BuildProcess old = kept(BuildProcess.ofThePreviousBuild("old", logs, level, store));
+      allAnswer(old, "put basket-untouched-", "1");
+      allAnswer(old, "put basket-", "1");
+      BuildProcess present = kept(BuildProcess.ofThisBuild("new", logs, FormatGate.CURRENT, store));
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () -> assertThat(answers(present, "owner basket-")).containsOnly("old", "new"));
+      allAnswer(present, "put basket-", "2");
+      awaitPassivation(old);
+      allAnswer(old, "put basket-", "3");
+      answers(old, "open wallet-");
+      allAnswer(old, "block wallet-", "done");
+      paysOnce("a", 1, old, present);
+      assertThat(logs.resolve("new.log")).content().doesNotContain("SUPV04613");
+
+      old.close();
+      allAnswer(present, "put basket-", "4");
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(logs.resolve("new.log")).content().contains("SUPV04613"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(present.ask("passivated")).isEqualTo("40"));
+      present.kill();
+
+      assertThatThrownBy(() -> kept(BuildProcess.ofThePreviousBuild("late", logs, level, store)))
+          .isInstanceOf(IllegalStateException.class);
+      BuildProcess next = kept(BuildProcess.ofThisBuild("next", logs, FormatGate.CURRENT, store));
+      allAnswer(next, "put basket-untouched-", "2");
+      allAnswer(next, "put basket-", "5");
+      allAnswer(next, "pay a ", "1");
+      allAnswer(next, "unblock wallet-", "done");
+      booksBecome("[a] [a] []", next);
+      next.close();
+    }
   }
 
   private static void paysOnce(String key, int number, BuildProcess first, BuildProcess retry) {
