@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -89,7 +90,13 @@ final class KnownNames {
     return child == null ? inactive.get(name) : child.entry();
   }
 
+  /** Includes the children that are still stopping, which are no longer wanted either. */
   void forEachPassivated(BiConsumer<String, ChildEntry> action) {
+    children
+        .keySet()
+        .forEach(name -> Optional.ofNullable(entry(name))
+            .filter(ChildEntry::isPassivated)
+            .ifPresent(entry -> action.accept(name, entry)));
     inactive.forEach((name, entry) -> {
       if (entry.isPassivated() && !children.containsKey(name)) {
         action.accept(name, entry);
