@@ -287,10 +287,8 @@
                 <include>io/supervised/engine/ArchiveProbe*.class</include>
                 <include>io/supervised/engine/admin/Chromium*.class</include>
                 <include>io/supervised/engine/node/RegistryInspector*.class</include>
-                <include>io/supervised/engine/testing/FailureLog*.class</include>
-                <include>io/supervised/engine/testing/TestPorts.class</include>
-                <include>io/supervised/engine/testing/WithoutLibrary.class</include>
-                <include>io/supervised/engine/testing/TestTimeouts.class</include>
+                <include>io/supervised/engine/registry/store/Intercepted*.class</include>
+                <include>io/supervised/engine/testing/*.class</include>
                 <include>io/supervised/engine/cluster/arbiter/DatabaseServer*.class</include>
                 <include>io/supervised/engine/cluster/arbiter/TestDatabase*.class</include>
               </includes>
