@@ -286,6 +286,7 @@
                 <include>META-INF/services/org.junit.jupiter.api.extension.Extension</include>
                 <include>io/supervised/engine/ArchiveProbe*.class</include>
                 <include>io/supervised/engine/admin/Chromium*.class</include>
+                <include>io/supervised/engine/call/Cart*.class</include>
                 <include>io/supervised/engine/node/RegistryInspector*.class</include>
                 <include>io/supervised/engine/registry/store/Intercepted*.class</include>
                 <include>io/supervised/engine/testing/*.class</include>

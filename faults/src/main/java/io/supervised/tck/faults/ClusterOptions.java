@@ -135,9 +135,9 @@ record ClusterOptions(
     return nodes + SPARE_PORTS;
   }
 
-  /** The first port of the admin endpoints, behind those: nodes of one host take one each. */
+  /** The first port of the admin endpoints, behind those and the start gate: nodes of one host take one each. */
   int adminPort() {
-    return port + ports();
+    return port + ports() + 1;
   }
 
   /** The same with so many nodes. */
