@@ -36,14 +36,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
-/** Two nodes in each of the chosen servers, from their start to their end: each test goes on where the one before stopped. */
+/** Two nodes in each of the chosen servers, from their start to their end: each test continues where the one before stopped. */
 @ParameterizedClass(name = "{0}", allowZeroInvocations = true)
 @MethodSource("io.supervised.tck.server.kind.Servers#chosen")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 @ExtendWith(Results.class)
 @Tag("servers")
-@SuppressWarnings("NullAway.Init") // each test goes on with the nodes of the one before
+@SuppressWarnings("NullAway.Init") // each test continues with the nodes of the one before
 class ServerTest {
 
   private static final int REDEPLOYS = Integer.getInteger("supervised.tck.redeploys", 5);

@@ -36,6 +36,7 @@ public class AnswerServlet extends HttpServlet {
   @Override
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
+    request.setCharacterEncoding("UTF-8"); // Open Liberty decodes a query as ISO-8859-1 otherwise
     response.setContentType("text/plain");
     response.setCharacterEncoding("UTF-8");
     try {
