@@ -12,7 +12,6 @@ import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import io.supervised.engine.registry.store.Store.Entries;
-import io.supervised.engine.registry.store.Timeline.Stamp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -170,15 +169,7 @@ final class DatabaseLocation implements StoreLocation {
 
     /** Returns whether there was a loss to accept. */
     boolean acceptLoss() throws Exception {
-      return checks.inAnyMode(limit, connection -> {
-        Stamp stamp = timeline.stamp(connection);
-        boolean lost = timeline.losses().problem().isPresent();
-        if (lost) {
-          timeline.losses().accept(connection, stamp);
-          StoreLog.LOG.lossAccepted();
-        }
-        return lost;
-      });
+      return checks.inAnyMode(limit, timeline::acceptLoss);
     }
 
     @Override

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Before a node relies on the table alone for a row, it raises the <em>floor</em> to a stamp that was committed after that row. The floor is
  * a reserved row, which all nodes remember. A {@link Timeline} that lacks the floor proves a loss. The node that sees this marks the floor as lost,
- * so that the loss survives a restart of all nodes. An operator accepts it by setting a new floor. Thread-safe.
+ * so that the loss survives a restart of all nodes. An operator accepts it with a stamp of {@link Timeline#OPERATOR} and a new
+ * floor. Thread-safe.
  */
 final class LossDetector {
 
@@ -45,6 +46,7 @@ final class LossDetector {
   /** Counts the changes of {@link #problem}, so that a slow query cannot undo one. */
   private long changes;
 
+  private long lastAcceptance;
   private boolean markPending;
   private volatile @Nullable Problem problem;
 
@@ -100,10 +102,17 @@ final class LossDetector {
       return;
     }
     String stored = reading.floor();
-    if (reading.timeline().lacks(required)) {
+    long acceptance = reading.timeline().lastOf(Timeline.OPERATOR).orElse(0);
+    if (acceptance > lastAcceptance) { // it covers all that this node has seen before
+      lastAcceptance = acceptance;
+      changes++;
+      markPending = false;
+      floor = Stamp.NONE;
+    } else if (reading.timeline().lacks(required)) {
       markPending = true;
       floor = Stamp.NONE;
-    } else if (stored != null) {
+    }
+    if (stored != null && !markPending) {
       remember(Stamp.parse(stored.replace(LOST, "")));
     }
     boolean lost = markPending || (stored != null && stored.startsWith(LOST));

@@ -128,10 +128,25 @@ final class RollbackDetector {
 
   /** Ensures that the loss of anything that was committed before, by any node, is detected. */
   Stamp stamp(Connection connection) throws SQLException {
+    return stamp(connection, writer);
+  }
+
+  /** Returns whether there was a loss to accept. */
+  boolean acceptLoss(Connection connection) throws SQLException {
+    read(connection);
+    boolean lost = losses.problem().isPresent();
+    if (lost) {
+      losses.accept(connection, stamp(connection, Timeline.OPERATOR));
+      StoreLog.LOG.lossAccepted();
+    }
+    return lost;
+  }
+
+  private Stamp stamp(Connection connection, long author) throws SQLException {
     RowStatements statements = RowStatements.own(EntryTable.BOOKKEEPING, connection);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Timeline present = read(connection);
-      Timeline next = present.stampedBy(writer);
+      Timeline next = present.stampedBy(author);
       String key = key(table);
       Row row = new Row(
           EntryTable.BOOKKEEPING.id(key),

@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param stamps in the order of their numbers
  */
 record Timeline(List<Stamp> stamps) {
+
+  /** The writer of the stamp with which an operator accepts a loss. */
+  static final long OPERATOR = 1;
 
   private static final int MAX_WRITERS = 64;
 
@@ -61,11 +65,14 @@ record Timeline(List<Stamp> stamps) {
   /** Whether a stamp that was committed before this timeline was read has been lost. */
   boolean lacks(Stamp earlier) {
     long dropped = stamps.size() == MAX_WRITERS ? stamps.get(0).number() - 1 : 0;
-    return earlier.number()
-        > stamps.stream()
-            .filter(stamp -> stamp.writer() == earlier.writer())
-            .mapToLong(Stamp::number)
-            .findAny()
-            .orElse(dropped);
+    return earlier.number() > lastOf(earlier.writer()).orElse(dropped);
+  }
+
+  /** The number of the writer's last stamp. */
+  OptionalLong lastOf(long writer) {
+    return stamps.stream()
+        .filter(stamp -> stamp.writer() == writer)
+        .mapToLong(Stamp::number)
+        .findAny();
   }
 }

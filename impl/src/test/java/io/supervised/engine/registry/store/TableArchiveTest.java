@@ -255,6 +255,36 @@ class TableArchiveTest {
   }
 
   @Test
+  void a_node_that_missed_a_loss_does_not_report_it_after_it_was_accepted() throws Exception {
+    AtomicBoolean disconnected = new AtomicBoolean();
+    Store absent = start(
+        Intercepted.of(DataSource.class, database.source(), (operation, arguments, real) -> {
+          if (disconnected.get() && operation.getName().equals("prepareStatement")) {
+            throw new SQLException("disconnected");
+          }
+          return real.proceed();
+        }),
+        REFUSE);
+    Store store = start(database.source(), REFUSE);
+    List<String> key = List.of("bill");
+    for (int loss = 1; loss <= 2; loss++) {
+      TableCopy copy = new TableCopy(database.source());
+      write(absent, "bill", passivated(loss, NEVER));
+      assertThat(archive(absent).release(Map.of("bill", passivated(loss, NEVER)), Duration.ZERO))
+          .hasSize(1);
+      assertThat(archive(store).read(key)).hasSize(1);
+      disconnected.set(true);
+      copy.promote();
+      assertThatThrownBy(() -> archive(store).read(key)).hasMessageContaining("SUPV04610");
+      assertThat(store.acceptLoss()).isTrue();
+
+      disconnected.set(false);
+
+      assertThat(archive(absent).read(key)).isEmpty();
+    }
+  }
+
+  @Test
   void a_rollback_that_spares_the_released_rows_is_no_loss() throws Exception {
     Store store = start(database.source(), REFUSE);
     write(store, "bill", passivated(1, NEVER));
