@@ -42,9 +42,14 @@ public final class WriteRule {
   }
 
   private static boolean hasReachedAll(State state, GridView before, GridView after) {
-    return before.equals(after)
-        && state.members().stream()
-            .filter(member -> !state.peers().isDead(member.id()))
-            .allMatch(member -> after.members().contains(member.data()));
+    if (!before.equals(after)) {
+      return false;
+    }
+    for (Member member : state.members()) {
+      if (!after.members().contains(member.data()) && !state.peers().isDead(member.id())) {
+        return false;
+      }
+    }
+    return true;
   }
 }

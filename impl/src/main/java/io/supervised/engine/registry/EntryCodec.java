@@ -104,22 +104,17 @@ public final class EntryCodec {
    * @param other null if there is none
    */
   public static boolean isNewer(byte[] entry, byte @Nullable [] other) {
-    if (other == null) {
-      return true;
-    }
-    Optional<EntryVersions> ours = EntryVersions.of(entry);
-    Optional<EntryVersions> theirs = EntryVersions.of(other);
-    return theirs.isPresent() && (ours.isEmpty() || ours.get().isNewerThan(theirs.get()));
+    return other == null
+        || (EntryVersions.isReadable(other)
+            && (!EntryVersions.isReadable(entry) || EntryVersions.isNewer(entry, other)));
   }
 
   /** Whether a later holder than that of a state has written the child's entry. A late state of a previous holder must not intervene. */
   public static boolean hasLaterHolder(byte @Nullable [] child, byte[] state) {
-    Optional<EntryVersions> holder = child == null ? Optional.empty() : EntryVersions.of(child);
-    return holder.isPresent()
-        && EntryVersions.of(state)
-            .filter(
-                own -> holder.get().written().grant().compareTo(own.written().grant()) > 0)
-            .isPresent();
+    return child != null
+        && EntryVersions.isReadable(child)
+        && EntryVersions.isReadable(state)
+        && EntryVersions.hasLaterGrant(child, state);
   }
 
   /**

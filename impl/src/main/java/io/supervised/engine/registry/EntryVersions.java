@@ -1,11 +1,22 @@
 package io.supervised.engine.registry;
 
+import java.util.Arrays;
+import java.lang.invoke.MethodHandles;
 import io.supervised.engine.base.wire.WireInput;
 import java.io.IOException;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Optional;
 
-/** The versions at the start of an encoded entry. Every member compares them at every write, so they are read without the rest. */
+/** The versions at the start of an encoded entry. Every member compares them at every write, so that is done without decoding. */
 record EntryVersions(Version decided, Version written) {
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+  private static final int DECIDED = 1;
+  private static final int PROPOSER = Long.BYTES + Short.BYTES;
+  private static final int NUMBERS_OF_GRANT = 2;
+  private static final int NUMBERS_OF_VERSION = 3;
   /** Empty if the entry is damaged or has a later format. */
   static Optional<EntryVersions> of(byte[] entry) {
     try {
@@ -16,6 +27,56 @@ record EntryVersions(Version decided, Version written) {
     } catch (IOException damaged) {
       return Optional.empty();
     }
+  }
+
+  /** Whether {@link #of} has a result. The comparisons below require that. */
+  static boolean isReadable(byte[] entry) {
+    return entry.length > 0
+        && entry[0] == EntryCodec.FORMAT
+        && end(entry, end(entry, DECIDED)) <= entry.length;
+  }
+
+  /** As {@link #isNewerThan}. */
+  static boolean isNewer(byte[] entry, byte[] other) {
+    int order = compare(entry, DECIDED, other, DECIDED, NUMBERS_OF_VERSION);
+    return (order == 0 ? compareWritten(entry, other, NUMBERS_OF_VERSION) : order) > 0;
+  }
+
+  /** Whether an entry was written under a later grant than another. */
+  static boolean hasLaterGrant(byte[] entry, byte[] other) {
+    return compareWritten(entry, other, NUMBERS_OF_GRANT) > 0;
+  }
+
+  private static int compareWritten(byte[] entry, byte[] other, int numbers) {
+    return compare(entry, end(entry, DECIDED), other, end(other, DECIDED), numbers);
+  }
+
+  /** A version is encoded as its round, its proposer and three numbers, in the order of their significance. */
+  private static int compare(byte[] one, int at, byte[] other, int otherAt, int numbers) {
+    int next = endOfProposer(one, at);
+    int otherNext = endOfProposer(other, otherAt);
+    int order = Long.compare(number(one, at), number(other, otherAt));
+    if (order == 0) {
+      order = Arrays.compareUnsigned(one, at + PROPOSER, next, other, otherAt + PROPOSER, otherNext);
+    }
+    for (int offset = 0; order == 0 && offset < numbers * Long.BYTES; offset += Long.BYTES) {
+      order = Long.compare(number(one, next + offset), number(other, otherNext + offset));
+    }
+    return order;
+  }
+
+  private static long number(byte[] entry, int at) {
+    return (long) LONGS.get(entry, at);
+  }
+
+  private static int end(byte[] entry, int version) {
+    return endOfProposer(entry, version) + NUMBERS_OF_VERSION * Long.BYTES;
+  }
+
+  /** Beyond the entry if that is truncated. */
+  private static int endOfProposer(byte[] entry, int version) {
+    int text = version + PROPOSER;
+    return text > entry.length ? text : text + ((entry[text - 2] & 0xFF) << Byte.SIZE | entry[text - 1] & 0xFF);
   }
 
   /** The newer decision counts first, then the newer write. */
