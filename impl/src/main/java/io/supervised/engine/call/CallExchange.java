@@ -198,6 +198,11 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     SendQueue.unpack(from, bytes, offset, length, this::receiveFrame);
   }
 
+  @Override
+  public boolean mayBlock() {
+    return false;
+  }
+
   private void receiveFrame(UUID from, byte[] bytes, int offset, int length) {
     Envelope envelope;
     try {

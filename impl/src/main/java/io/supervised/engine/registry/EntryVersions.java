@@ -1,11 +1,11 @@
 package io.supervised.engine.registry;
 
-import java.util.Arrays;
-import java.lang.invoke.MethodHandles;
 import io.supervised.engine.base.wire.WireInput;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** The versions at the start of an encoded entry. Every member compares them at every write, so that is done without decoding. */
@@ -57,7 +57,8 @@ record EntryVersions(Version decided, Version written) {
     int otherNext = endOfProposer(other, otherAt);
     int order = Long.compare(number(one, at), number(other, otherAt));
     if (order == 0) {
-      order = Arrays.compareUnsigned(one, at + PROPOSER, next, other, otherAt + PROPOSER, otherNext);
+      order =
+          Arrays.compareUnsigned(one, at + PROPOSER, next, other, otherAt + PROPOSER, otherNext);
     }
     for (int offset = 0; order == 0 && offset < numbers * Long.BYTES; offset += Long.BYTES) {
       order = Long.compare(number(one, next + offset), number(other, otherNext + offset));
@@ -76,7 +77,9 @@ record EntryVersions(Version decided, Version written) {
   /** Beyond the entry if that is truncated. */
   private static int endOfProposer(byte[] entry, int version) {
     int text = version + PROPOSER;
-    return text > entry.length ? text : text + ((entry[text - 2] & 0xFF) << Byte.SIZE | entry[text - 1] & 0xFF);
+    return text > entry.length
+        ? text
+        : text + ((entry[text - 2] & 0xFF) << Byte.SIZE | (entry[text - 1] & 0xFF));
   }
 
   /** The newer decision counts first, then the newer write. */

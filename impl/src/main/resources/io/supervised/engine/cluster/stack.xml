@@ -4,6 +4,7 @@
   <TCP bind_addr="@bind@" bind_port="@port@" port_range="0" external_addr="@bind@" external_port="0"
        client_bind_addr="@bind@" defer_client_bind_addr="true" diag.enabled="false" log_discard_msgs="false" thread_naming_pattern="pl"
        sock_conn_timeout="500ms" non_blocking_sends="true" tcp_nodelay="true" send_buf_size="640k"
+       message_processing_policy="io.supervised.engine.cluster.patch.DirectDelivery"
        bundler_type="io.supervised.engine.cluster.patch.DirectBundler" bundler.max_size="64k" use_vthreads="false"
        thread_pool.min_threads="0" thread_pool.max_threads="200" thread_pool.keep_alive_time="30s"/>
   <RED/>

@@ -1,11 +1,12 @@
 package io.supervised.engine.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.Token;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import java.util.Random;
-import io.supervised.Token;
+import org.junit.jupiter.api.Test;
 
 /** The comparisons of encoded versions agree with those of decoded ones. */
 class EntryVersionsTest {
@@ -21,7 +22,8 @@ class EntryVersionsTest {
       ChildEntry one = entry(version(Version.NONE), version(Version.NONE));
       ChildEntry other = entry(version(one.decided()), version(one.written()));
 
-      assertThat(EntryCodec.isNewer(EntryCodec.of(one), EntryCodec.of(other))).isEqualTo(one.isNewerThan(other));
+      assertThat(EntryCodec.isNewer(EntryCodec.of(one), EntryCodec.of(other)))
+          .isEqualTo(one.isNewerThan(other));
       assertThat(EntryCodec.hasLaterHolder(EntryCodec.of(one), EntryCodec.of(other)))
           .isEqualTo(one.written().grant().compareTo(other.written().grant()) > 0);
     }
@@ -32,7 +34,8 @@ class EntryVersionsTest {
     byte[] entry = EntryCodec.of(TestEntries.started(1, 1));
     for (int length = 0; length <= entry.length; length++) {
       byte[] part = Arrays.copyOf(entry, length);
-      assertThat(EntryVersions.isReadable(part)).isEqualTo(EntryVersions.of(part).isPresent());
+      assertThat(EntryVersions.isReadable(part))
+          .isEqualTo(EntryVersions.of(part).isPresent());
     }
   }
 

@@ -13,6 +13,11 @@ public interface FrameChannel {
    */
   boolean send(UUID to, byte[] frame);
 
+  /** As {@link #send}, for a caller that must not block and has found that the receiver is not {@linkplain #isBehind behind}. */
+  default boolean sendAtOnce(UUID to, byte[] frame) {
+    return send(to, frame);
+  }
+
   /** Whether frames to the process can be sent at present. */
   default boolean reaches(UUID to) {
     return true;
@@ -27,5 +32,10 @@ public interface FrameChannel {
   @FunctionalInterface
   interface Receiver {
     void receive(UUID from, byte[] bytes, int offset, int length);
+
+    /** If not, frames may arrive on the thread that reads the connection. */
+    default boolean mayBlock() {
+      return true;
+    }
   }
 }

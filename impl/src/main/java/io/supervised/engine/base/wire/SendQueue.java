@@ -86,7 +86,7 @@ public final class SendQueue {
     boolean later = draining || (packs && Batch.defer(flush));
     boolean handOff = !later && packs && expectMore;
     if (!later && !handOff && frames.isEmpty() && !channel.isBehind(to, frame.length)) {
-      return channel.send(to, frame);
+      return channel.sendAtOnce(to, frame);
     } else if (!channel.reaches(to)) {
       return false;
     }
@@ -110,8 +110,8 @@ public final class SendQueue {
       if (channel.isBehind(to, (int) Math.min(bytes, Integer.MAX_VALUE / 2))) {
         beginDraining();
       } else {
-        channel.send(
-            to, nextMessage()); // on failure the process is gone, and the frames are obsolete
+        // on failure the process is gone, and the frames are obsolete
+        channel.sendAtOnce(to, nextMessage());
       }
     }
   }

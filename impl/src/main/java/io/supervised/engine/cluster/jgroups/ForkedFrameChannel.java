@@ -61,12 +61,21 @@ public final class ForkedFrameChannel implements FrameChannel {
   /** Sends to a member of the grid's view; other nodes are unreachable. */
   @Override
   public boolean send(UUID to, byte[] frame) {
+    return send(to, new BytesMessage(null, frame));
+  }
+
+  @Override
+  public boolean sendAtOnce(UUID to, byte[] frame) {
+    return send(to, new BytesMessage(null, frame).setFlag(Message.TransientFlag.DONT_BLOCK));
+  }
+
+  private boolean send(UUID to, Message message) {
     Address address = address(to);
     if (address == null) {
       return false;
     }
     try {
-      fork.send(new BytesMessage(address, frame));
+      fork.send(message.setDest(address));
       return true;
     } catch (Exception closed) {
       ClusterLog.LOG.debugf(closed, "frame to %s not sent", to);

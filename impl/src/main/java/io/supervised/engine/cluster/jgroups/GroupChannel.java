@@ -113,6 +113,9 @@ public final class GroupChannel {
     ForkedFrameChannel forked = ForkedFrameChannel.over(channel, fork + suffix);
     R receiver = receiverFactory.apply(forked);
     forked.open(receiver);
+    if (!receiver.mayBlock()) {
+      ownTransport().ifPresent(transport -> transport.deliverDirectly(fork + suffix));
+    }
     frames.add(forked);
     return receiver;
   }

@@ -13,6 +13,7 @@ import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.UFC;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
@@ -39,6 +40,8 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
           SocketFailureDetector.class,
           VERIFY_SUSPECT2.class,
           SuspectVerifier.class,
+          UFC.class,
+          UnicastCredits.class,
           GMS.class,
           GridMembership.class);
 

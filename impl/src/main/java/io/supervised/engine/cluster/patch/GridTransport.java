@@ -186,7 +186,28 @@ public final class GridTransport extends TCP {
           srv.closeConnection(connection);
         }
       });
+      delivery().forEachStalled(this::closeStalled);
     }
+  }
+
+  /** The next connection has a thread of its own, and the peer retransmits what was not read. */
+  private void closeStalled(Address member) {
+    PhysicalAddress address = getPhysicalAddressFromCache(member);
+    srv.forAllConnections((peer, connection) -> {
+      if (peer.equals(address)) {
+        ClusterLog.LOG.debugf("a delivery from %s blocks, so its connection is replaced", member);
+        srv.closeConnection(connection);
+      }
+    });
+  }
+
+  /** Delivers the messages of a fork, whose receiver must not block, without a thread switch. */
+  public void deliverDirectly(String fork) {
+    delivery().add(fork);
+  }
+
+  private DirectDelivery delivery() {
+    return (DirectDelivery) msg_processing_policy;
   }
 
   private static boolean isBroken(Connection connection) {

@@ -212,6 +212,11 @@ public final class DirectWrites implements FrameChannel.Receiver {
     SendQueue.unpack(from, bytes, offset, length, this::receiveFrame);
   }
 
+  @Override
+  public boolean mayBlock() {
+    return false;
+  }
+
   private void receiveFrame(UUID from, byte[] bytes, int offset, int length) {
     try {
       WireInput in = new WireInput(bytes, offset, length);
