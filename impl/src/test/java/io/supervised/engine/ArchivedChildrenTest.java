@@ -6,12 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Child;
+import io.supervised.ChildContext;
+import io.supervised.ChildSpec;
 import io.supervised.Durability;
+import io.supervised.Keep;
 import io.supervised.NotExecutedException;
 import io.supervised.PassivatedChild;
+import io.supervised.ReadOnly;
+import io.supervised.Receive;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
@@ -136,6 +145,48 @@ class ArchivedChildrenTest {
     outage = false;
     await().atMost(SOON).until(() -> !a.problems().affectedByKind().containsKey("store-failing"));
     countTo(2, a);
+  }
+
+  /** A later release of its bean may be stateless, and start during an outage with the record that the data grid has. */
+  @Test
+  void a_woken_child_of_start_child_returns_its_reminders_to_the_data_grid() {
+    ClusterSupervisor a = start("a", true);
+    Child<Alarm> alarm =
+        a.startChild(ChildSpec.of(Alarm.class).named("alarm").build()).within(SOON);
+    alarm.call(Alarm::set);
+    archive(List.of("alarm"), a);
+    ChildRegistry registry = new ArchiveProbe(a).registry();
+    assertThat(registry.gridState("alarm")).isEmpty();
+
+    assertThat(alarm.call(Alarm::count)).isOne();
+
+    await().atMost(SOON).until(() -> registry.gridState("alarm").isPresent());
+  }
+
+  static class Alarm {
+    private final ChildContext self;
+
+    @Keep
+    private int count;
+
+    Alarm(ChildContext self) {
+      this.self = self;
+    }
+
+    int set() {
+      self.remind("ring", Duration.ofDays(1), "ring");
+      return ++count;
+    }
+
+    @ReadOnly
+    int count() {
+      return count;
+    }
+
+    @Receive
+    void ring(String message) {
+      count--;
+    }
   }
 
   @Test
@@ -287,6 +338,16 @@ class ArchivedChildrenTest {
             .named(name),
         StoredCounter.bean(Durability.EACH_CALL)
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
-                new OnDemand(Pattern.compile("c-.*"), Optional.of(BRIEF), true))));
+                new OnDemand(Pattern.compile("c-.*"), Optional.of(BRIEF), true))),
+        new SupervisedBean(
+                "alarm",
+                Alarm.class,
+                1,
+                false,
+                false,
+                self -> InstanceFactory.of(() -> new Alarm(self)).create(self))
+            .withState(StateRules.of(Alarm.class, Durability.EACH_CALL, SOON, 0).orElseThrow())
+            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
+                new OnDemand(Pattern.compile("alarm"), Optional.of(BRIEF), true))));
   }
 }

@@ -49,7 +49,7 @@ final class ReplicatingStateWriter implements StateWriter {
         saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
     states.seen(activation.child(), record);
     archived = current.archived()
-            && !states.mayHaveNoRecord(activation)
+            && !states.belongsInGrid(activation, record)
             && saved
                 .filter(entry -> entry.desired().startId().equals(activation.startId()))
                 .isPresent()

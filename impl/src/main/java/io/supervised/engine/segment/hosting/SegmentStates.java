@@ -6,6 +6,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
@@ -86,9 +87,16 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
    * Whether the absence of a record in the data grid proves that the child has none. It does not for a child that a call has created: an earlier
    * release of its bean may have passivated it with reminders. Any other such child keeps its record in the data grid while it is active.
    */
-  boolean mayHaveNoRecord(StartRequest activation) {
+  private boolean mayHaveNoRecord(StartRequest activation) {
     return activation.startId().equals(DesiredState.NO_OPERATION)
         || (isStateless(activation.spec())
+            && StartCause.of(activation.startId()) != StartCause.FIRST_CALL);
+  }
+
+  /** Whether the data grid must have a record that came from the archive, also in case a later release makes the bean stateless. */
+  boolean belongsInGrid(StartRequest activation, Snapshot record) {
+    return mayHaveNoRecord(activation)
+        || (LedgerSection.of(record) != null
             && StartCause.of(activation.startId()) != StartCause.FIRST_CALL);
   }
 
