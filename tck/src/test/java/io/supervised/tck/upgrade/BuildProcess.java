@@ -24,12 +24,14 @@ final class BuildProcess implements AutoCloseable {
 
   private static final int PORT = TestPorts.draw();
 
+  private final String name;
   private final Process process;
   private final PrintWriter orders;
   private final BufferedReader answers;
 
   private BuildProcess(String node, String classPath, Path log, int formatLevel, String... options)
       throws IOException {
+    name = node;
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:+UseSerialGC",
@@ -117,6 +119,10 @@ final class BuildProcess implements AutoCloseable {
             .matches("supervised-(api|impl|cdi-extension|lock)-.*\\.jar")
         || Stream.of("Supervisor.class", "engine", "cdi", "lock")
             .anyMatch(name -> Files.exists(path.resolve("io/supervised").resolve(name)));
+  }
+
+  String name() {
+    return name;
   }
 
   /** The answer to an order. */

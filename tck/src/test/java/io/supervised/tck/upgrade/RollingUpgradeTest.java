@@ -17,7 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -71,6 +76,66 @@ class RollingUpgradeTest {
         .content()
         .contains("SUPV00020", "supervised.cluster.format-level");
     addsUpTo(7, third);
+  }
+
+  @Test
+  void no_call_fails_or_is_lost_while_nodes_are_replaced_under_load() throws Exception {
+    BuildProcess first = previous("first");
+    BuildProcess second = previous("second");
+    start(CHILDREN, first);
+    Map<String, Integer> counts = new ConcurrentHashMap<>();
+
+    BuildProcess third = whileCalling(List.of(first, second), counts, () -> present("third"));
+    BuildProcess fourth = whileCalling(List.of(second, third), counts, () -> {
+      first.close();
+      return present("fourth");
+    });
+    whileCalling(List.of(third, fourth), counts, () -> {
+      second.close(); // the format level rises, and direct writes begin
+      return present("fifth");
+    });
+
+    third.kill();
+    areSpreadOver(Set.of("fourth", "fifth"), fourth);
+    addsOneToEach(CHILDREN, fourth, counts);
+  }
+
+  /** Runs a step while each caller increments its share of the children without a pause. */
+  private static BuildProcess whileCalling(
+      List<BuildProcess> callers, Map<String, Integer> counts, Callable<BuildProcess> step)
+      throws Exception {
+    AtomicBoolean running = new AtomicBoolean(true);
+    List<CompletableFuture<Void>> loads = new ArrayList<>();
+    int share = CHILDREN.size() / callers.size();
+    for (BuildProcess caller : callers) {
+      List<String> children = CHILDREN.subList(loads.size() * share, (loads.size() + 1) * share);
+      loads.add(CompletableFuture.runAsync(
+          () -> {
+            do {
+              addsOneToEach(children, caller, counts);
+            } while (running.get());
+          },
+          task -> new Thread(task).start()));
+    }
+    try {
+      BuildProcess added = step.call();
+      await()
+          .atMost(SOON)
+          .until(() -> CHILDREN.stream()
+              .map(child -> added.ask("where " + child))
+              .anyMatch(added.name()::equals));
+      return added;
+    } finally {
+      running.set(false);
+      loads.forEach(CompletableFuture::join);
+    }
+  }
+
+  private static void addsOneToEach(
+      List<String> children, BuildProcess caller, Map<String, Integer> counts) {
+    children.forEach(child -> assertThat(caller.ask("add " + child))
+        .as(child)
+        .isEqualTo(counts.merge(child, 1, Integer::sum).toString()));
   }
 
   @Test
