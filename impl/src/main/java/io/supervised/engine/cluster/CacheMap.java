@@ -199,6 +199,11 @@ public final class CacheMap implements ReplicatedMap {
   }
 
   @Override
+  public boolean addLocal(String key, byte[] entry) {
+    return evicts() && evicting.orElseThrow().add(topology().getSegment(key), key, entry);
+  }
+
+  @Override
   public List<Map<String, byte[]>> localSnapshot() {
     List<Map<String, byte[]>> copies = evicting
         .map(container -> segments().mapToObj(container::snapshot).toList())

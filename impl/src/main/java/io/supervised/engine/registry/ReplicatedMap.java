@@ -122,6 +122,14 @@ public interface ReplicatedMap {
     return get(key);
   }
 
+  /**
+   * Adds an entry that is not {@linkplain RegistryKey#isInternal internal} to this node's own copy, without notifying the store or the observers.
+   * Returns whether the copy has exactly this entry afterwards.
+   */
+  default boolean addLocal(String key, byte[] entry) {
+    return false;
+  }
+
   /** False if this node has a replica that lacks the key. Asks no other node. */
   default boolean mayContain(String key) {
     return getLocal(key) != null;

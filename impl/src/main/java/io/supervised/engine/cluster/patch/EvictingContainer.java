@@ -71,6 +71,11 @@ public final class EvictingContainer {
         : Optional.empty();
   }
 
+  /** Writes an entry if its key has none, and returns whether this node has exactly this entry afterwards. */
+  public boolean add(int segment, String key, byte[] entry) {
+    return segments.get(segment) instanceof EvictingSegment present && present.add(key, entry);
+  }
+
   public Map<String, byte[]> snapshot(int segment) {
     return segment(segment).<Map<String, byte[]>>map(SpillMap::snapshot).orElse(Map.of());
   }

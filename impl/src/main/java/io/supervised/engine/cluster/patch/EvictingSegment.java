@@ -1,12 +1,14 @@
 package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.cluster.WriteThroughStore;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.spill.HeapEvictor;
 import io.supervised.engine.registry.spill.SpillMap;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
@@ -79,13 +81,26 @@ public final class EvictingSegment extends AbstractMap<Object, InternalCacheEntr
     return entries.containsKey(key);
   }
 
+  /** Keeps a newer entry, which may have been written directly after Infinispan has checked the condition of this write. */
   @Override
   public void putNoReturn(Object key, InternalCacheEntry<Object, Object> entry) {
+    String name = (String) key;
     byte[] next = WriteThroughStore.frame(entry.getValue());
     synchronized (entries) {
-      if (!NewestStateSegment.isOutdated(key, next, () -> entries.get(key))) {
-        segment.put((String) key, next);
+      byte[] present = RegistryKey.isInternal(name) ? null : entries.get(name);
+      if (present == null || !EntryCodec.isNewer(present, next)) {
+        segment.put(name, next);
       }
+    }
+  }
+
+  boolean add(String key, byte[] entry) {
+    synchronized (entries) {
+      byte[] present = entries.get(key);
+      if (present == null) {
+        segment.put(key, entry);
+      }
+      return present == null || Arrays.equals(present, entry);
     }
   }
 

@@ -42,12 +42,6 @@ public final class NewestStateSegment extends PeekableTouchableContainerMap<Obje
     return key instanceof String text && RegistryKey.isState(text) && !RegistryKey.isInternal(text);
   }
 
-  /** Whether a write must leave the present entry in place. */
-  static boolean isOutdated(Object key, byte[] next, Supplier<byte @Nullable []> present) {
-    byte[] entry = isStateOfChild(key) ? present.get() : null;
-    return entry != null && EntryCodec.isNewer(entry, next);
-  }
-
   /** Returns a copy of a state, because the container changes an entry in place before it puts it back. */
   @Override
   public @Nullable InternalCacheEntry<Object, Object> get(Object key) {
@@ -61,7 +55,10 @@ public final class NewestStateSegment extends PeekableTouchableContainerMap<Obje
         .merge(
             key,
             entry,
-            (present, next) -> isOutdated(key, frame(next), () -> frame(present)) ? present : next);
+            (present, next) ->
+                isStateOfChild(key) && EntryCodec.isNewer(frame(present), frame(next))
+                    ? present
+                    : next);
   }
 
   private static byte[] frame(InternalCacheEntry<Object, Object> entry) {

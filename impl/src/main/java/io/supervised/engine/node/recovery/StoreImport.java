@@ -2,13 +2,16 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.EntryRestorer;
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.spill.EntryBatches;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -31,7 +34,7 @@ final class StoreImport {
   private final Duration timeout;
   private final ImportTurns turns;
   private final long startNanos = System.nanoTime();
-  private boolean large;
+  private int stored;
   private boolean hasTurn;
   private boolean yields = true;
 
@@ -44,11 +47,11 @@ final class StoreImport {
   /** Returns the states without which the cluster has continued. This node must have the turn. */
   Map<String, byte[]> fromDatabase(Map<String, byte[]> entries, ReplicatedMap map)
       throws InterruptedException {
-    large = entries.size() > MANY_ENTRIES;
+    stored = entries.size();
     EntryRestorer restorer = new EntryRestorer(map);
     EntryBatches.forEach(entries::forEach, batch -> {
       Comparison compared = compare(batch, map);
-      if (large) {
+      if (isLarge()) {
         compared.different().keySet().removeAll(map.writeStoredBatch(compared.absent()));
       }
       restore(compared.different(), restorer);
@@ -60,7 +63,7 @@ final class StoreImport {
    * Returns the states without which the cluster has continued.
    *
    * @param replicated whether all nodes have the same entries, so that they take turns
-   * @param imported receives each entry once the data grid has it, or a newer one
+   * @param imported receives each entry once the data grid has it, or a newer one; on any thread
    */
   Map<String, byte[]> fromDirectory(
       Map<String, byte[]> entries,
@@ -68,29 +71,64 @@ final class StoreImport {
       boolean replicated,
       BiConsumer<String, byte[]> imported)
       throws InterruptedException {
-    large = entries.size() > MANY_ENTRIES;
+    stored = entries.size();
+    DirectImport direct = new DirectImport(map, turns, (key, entry) -> {
+      if (entries.remove(key, entry)) { // saves the comparison
+        imported.accept(key, entry);
+      }
+    });
     EntryRestorer restorer = new EntryRestorer(map);
     EntryBatches.forEach(entries::forEach, batch -> {
       Comparison compared = compare(batch, map);
-      if (large && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
+      if (isLarge() && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
         hasTurn = turns.acquireWhile(() ->
             batch.keySet().stream().filter(key -> map.getLocal(key) == null).count()
                 >= MANY_ABSENT);
         compared = compare(batch, map);
       }
       if (hasTurn) {
-        compared
-            .different()
-            .keySet()
-            .removeAll(
-                turns.othersSaveLater()
-                    ? map.writeStoredBatch(compared.absent())
-                    : map.writeBatch(compared.absent()));
+        compared.different().keySet().removeAll(writeInBulk(compared.absent(), map, direct));
       }
       restore(compared.different(), restorer);
       batch.forEach(imported);
     });
+    turns.beginSaving();
+    for (Map<String, byte[]> batch : direct.lastReceived()) {
+      repair(batch, map);
+    }
     return restorer.discarded();
+  }
+
+  /** Returns the keys whose write is confirmed. */
+  private Set<String> writeInBulk(
+      Map<String, byte[]> entries, ReplicatedMap map, DirectImport direct)
+      throws InterruptedException {
+    Map<String, byte[]> ordinary = new HashMap<>(entries);
+    ordinary.keySet().removeIf(RegistryKey::isInternal);
+    DirectImport.Outcome outcome = direct.send(ordinary);
+    if (outcome == DirectImport.Outcome.UNCONFIRMED) {
+      repair(ordinary, map);
+    }
+    Map<String, byte[]> rest = new HashMap<>(entries);
+    if (outcome != DirectImport.Outcome.NOT_SENT) {
+      rest.keySet().removeIf(ordinary::containsKey);
+    }
+    Set<String> written = new HashSet<>(map.writeBatch(rest));
+    if (outcome == DirectImport.Outcome.CONFIRMED) {
+      written.addAll(ordinary.keySet());
+    }
+    return written;
+  }
+
+  /** Writes entries that only some members may have, even if this node is one of them. */
+  private void repair(Map<String, byte[]> entries, ReplicatedMap map) throws InterruptedException {
+    Map<String, byte[]> rest = new HashMap<>(entries);
+    rest.keySet().removeAll(map.writeBatch(entries));
+    restore(rest, EntryRestorer.repairing(map));
+  }
+
+  private boolean isLarge() {
+    return stored > MANY_ENTRIES;
   }
 
   /** The entries of a batch that this node's replica lacks, and those together with the ones of which it has another version. */
@@ -99,7 +137,7 @@ final class StoreImport {
   private Comparison compare(Map<String, byte[]> batch, ReplicatedMap map)
       throws InterruptedException {
     // a node that receives state holds the key of every concurrent write in its heap
-    yields = yields && (!large || awaitWhile(map::isTransferring));
+    yields = yields && (!isLarge() || awaitWhile(map::isTransferring));
     Comparison compared = new Comparison(new HashMap<>(), new HashMap<>());
     batch.forEach((key, entry) -> {
       byte[] present = map.getLocal(key);
@@ -128,16 +166,16 @@ final class StoreImport {
 
   /** Logs the import, and frees its entries. */
   void finish(Map<String, byte[]> entries) {
-    if (!entries.isEmpty()) {
+    if (stored > 0) {
       EngineLog.LOG.restored(
-          node, entries.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+          node, stored, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
     }
     entries.clear();
   }
 
   /** Long imports end at different times. The first node must neither bootstrap without the others, nor give up on them. */
   void awaitOthers(ReplicatedMap map) throws InterruptedException {
-    if (large && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
+    if (isLarge() && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
       awaitWhile(() -> turns.isAnyImporting() || map.isTransferring());
     }
   }

@@ -99,12 +99,13 @@ public record StoreRecovery(
     RestartMarks marks = new RestartMarks(present, segmentOf);
     Map<String, byte[]> discarded = new HashMap<>();
     discarded.putAll(stored.fromDirectory(entries, present, replicas.isEmpty(), (key, entry) -> {
-      if (before.isLost(key, entry)) {
-        discarded.put(key, entry);
+      synchronized (marks) {
+        if (before.isLost(key, entry)) {
+          discarded.put(key, entry);
+        }
+        marks.include(key, entry);
       }
-      marks.include(key, entry);
     }));
-    turns.beginSaving();
     store.catchUp();
     turns.end(false, lastRound.get());
     stored.finish(entries);

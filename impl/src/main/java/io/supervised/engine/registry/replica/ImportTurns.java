@@ -2,14 +2,17 @@ package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.wire.WireCodec;
 import io.supervised.engine.core.EpochRecord;
+import io.supervised.engine.core.GridView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates the nodes of a data grid while they import their stores, so that each entry is sent once, and not at all if a member has done so
@@ -47,6 +50,19 @@ public final class ImportTurns {
         in -> new Status(Phase.valueOf(WireCodec.TEXT.read(in)), in.readLong()));
   }
 
+  /** Entries that the node with the turn sends straight to the members of its view. */
+  public record EntryBatch(GridView view, Map<String, byte[]> entries) {
+    private static final WireCodec<Map<String, byte[]>> ENTRIES =
+        WireCodec.BYTES.by(WireCodec.TEXT);
+
+    static final WireCodec<EntryBatch> CODEC = new WireCodec<>(
+        (out, batch) -> {
+          ReplicaCodec.VIEW.write(out, batch.view());
+          ENTRIES.write(out, batch.entries());
+        },
+        in -> new EntryBatch(ReplicaCodec.VIEW.read(in), ENTRIES.read(in)));
+  }
+
   private final ReplicaContext context;
   private final ReplicaChannel channel;
 
@@ -54,6 +70,7 @@ public final class ImportTurns {
   private final Map<UUID, Status> others = new HashMap<>();
 
   private Supplier<Set<UUID>> members = Set::of;
+  private @Nullable BiPredicate<UUID, EntryBatch> receiver; // guarded by this
   private volatile Status own = new Status(Phase.NONE, 0);
 
   ImportTurns(ReplicaContext context, ReplicaChannel channel) {
@@ -66,6 +83,7 @@ public final class ImportTurns {
           status.phase(),
           Math.max(status.round(), epoch == null ? 0 : epoch.epoch().round()));
     });
+    channel.handle(ReplicaRequest.IMPORTED, this::receive);
   }
 
   /** Begins the import, among the members of the data grid. */
@@ -115,18 +133,49 @@ public final class ImportTurns {
         .max();
   }
 
-  /** Whether every other member saves the data grid's entries after this node's turn, so that the writes of the turn need not be stored. */
+  /** Passes the batches of other members to a receiver, one at a time and until {@link #beginSaving}. It returns whether it has applied one. */
+  public synchronized void receiveWith(BiPredicate<UUID, EntryBatch> next) {
+    receiver = next;
+  }
+
+  private synchronized boolean receive(UUID from, EntryBatch batch) {
+    return receiver != null && receiver.test(from, batch);
+  }
+
+  /** Whether every other member has yet to save the data grid's entries, and so accepts {@link #distribute}. */
   public boolean othersSaveLater() {
-    return members.get().stream()
-        .filter(member -> !member.equals(context.self().data()))
+    if (!allOthersRead()) {
+      ask();
+    }
+    return allOthersRead();
+  }
+
+  private boolean allOthersRead() {
+    return withoutSelf(members.get()).stream()
         .allMatch(
             member -> others.containsKey(member) && others.get(member).phase() == Phase.READING);
   }
 
-  /** Gives up the turn, and waits for the end of one whose writes may bypass this node's store. */
+  /** Sends a batch to the other members of its view, and returns whether all of them have applied it. */
+  public boolean distribute(EntryBatch batch) {
+    boolean confirmed = channel.confirm(
+        ReplicaRequest.IMPORTED,
+        ReplicaChannel.toAll(withoutSelf(batch.view().members()), batch),
+        context.connected());
+    if (!confirmed) {
+      ask();
+    }
+    return confirmed;
+  }
+
+  /** Gives up the turn, waits for the end of another's, and from then on refuses batches, which bypass this node's store. */
   public void beginSaving() throws InterruptedException {
-    enter(Phase.SAVING);
+    enter(Phase.READING);
     askWhile(() -> anyIn(Phase.WRITING));
+    synchronized (this) {
+      receiver = null;
+    }
+    enter(Phase.SAVING);
   }
 
   /** Whether another member is still importing. */
@@ -136,11 +185,16 @@ public final class ImportTurns {
   }
 
   private void ask() {
-    Set<UUID> asked = new HashSet<>(members.get());
-    asked.remove(context.self().data());
+    Set<UUID> asked = withoutSelf(members.get());
     others.putAll(
         channel.ask(ReplicaRequest.IMPORT, ReplicaChannel.toAll(asked, true), context.connected()));
     others.keySet().retainAll(members.get());
+  }
+
+  private Set<UUID> withoutSelf(Set<UUID> nodes) {
+    Set<UUID> rest = new HashSet<>(nodes);
+    rest.remove(context.self().data());
+    return rest;
   }
 
   private boolean anyIn(Phase phase) {

@@ -87,4 +87,8 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
   /** The payload is ignored. A node of release 95a146de replies with a failure. */
   static final ReplicaRequest<Boolean, ImportTurns.Status> IMPORT =
       new ReplicaRequest<>(10, FLAG, ImportTurns.Status.CODEC, Duration.ofSeconds(1));
+
+  /** Stored entries for a node that is starting. */
+  static final ReplicaRequest<ImportTurns.EntryBatch, Boolean> IMPORTED =
+      new ReplicaRequest<>(11, ImportTurns.EntryBatch.CODEC, FLAG, PAGE);
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +96,7 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     if (evict && spill(key, value)) {
       resident.remove(key);
     } else if (resident.replace(key, value) == null) {
-      table(key).remove(hash(key), key);
+      table(key).remove(hash(key), key, any -> true);
       resident.put(key, value);
     }
   }
@@ -112,12 +114,24 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
   }
 
   @Override
-  public synchronized byte @Nullable [] remove(Object key) {
-    byte[] previous = get(key);
-    if (previous != null && resident.remove(key) == null && key instanceof String name) {
-      table(name).remove(hash(name), name);
+  public byte @Nullable [] remove(Object key) {
+    return key instanceof String name ? removeIf(name, any -> true) : null;
+  }
+
+  /** Compares the values by their content. */
+  @Override
+  public boolean remove(Object key, Object value) {
+    return key instanceof String name
+        && value instanceof byte[] expected
+        && removeIf(name, present -> Arrays.equals(present, expected)) != null;
+  }
+
+  private synchronized byte @Nullable [] removeIf(String key, Predicate<byte[]> test) {
+    byte[] value = resident.get(key);
+    if (value == null) {
+      return table(key).remove(hash(key), key, test);
     }
-    return previous;
+    return test.test(value) ? resident.remove(key) : null;
   }
 
   /** Also frees the space in the file. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,17 +85,20 @@ final class SpillTable {
     compactIfSparse();
   }
 
-  void remove(int hash, String key) {
+  /** Removes an entry if its value passes a test, and returns that value; otherwise null. */
+  byte @Nullable [] remove(int hash, String key, Predicate<byte[]> test) {
     Found found = find(hash, key);
-    if (found != null) {
-      writableSlots()[found.index()] = 0;
-      for (int at = next(found.index()); slots[at] != 0; at = next(at)) {
-        long displaced = slots[at];
-        slots[at] = 0;
-        insert(slots, displaced);
-      }
-      count(key, found.entry().getValue(), -1);
+    if (found == null || !test.test(found.entry().getValue())) {
+      return null;
     }
+    writableSlots()[found.index()] = 0;
+    for (int at = next(found.index()); slots[at] != 0; at = next(at)) {
+      long displaced = slots[at];
+      slots[at] = 0;
+      insert(slots, displaced);
+    }
+    count(key, found.entry().getValue(), -1);
+    return found.entry().getValue();
   }
 
   private void count(String key, byte[] value, int sign) {

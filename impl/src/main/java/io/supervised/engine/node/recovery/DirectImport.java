@@ -1,0 +1,73 @@
+package io.supervised.engine.node.recovery;
+
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.replica.ImportTurns;
+import io.supervised.engine.registry.replica.ImportTurns.EntryBatch;
+import java.util.Collection;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Adds stored entries straight to the replicas of nodes that start together, which costs a fraction of a write through the data grid. A node
+ * confirms a batch only if its view is the sender's both before and afterwards, so any state transfer from it begins later and includes the batch.
+ * Thread-safe.
+ */
+final class DirectImport {
+
+  private final ReplicatedMap map;
+  private final ImportTurns turns;
+  private final Map<UUID, Map<String, byte[]>> lastReceived = new ConcurrentHashMap<>();
+
+  /** The outcome of {@link #send}. */
+  enum Outcome {
+    /** No member has received the entries. */
+    NOT_SENT,
+    /** Any of the members may have any of them. */
+    UNCONFIRMED,
+    CONFIRMED
+  }
+
+  /** Begins to accept batches, and passes each of their entries to {@code received}. */
+  DirectImport(ReplicatedMap map, ImportTurns turns, BiConsumer<String, byte[]> received) {
+    this.map = map;
+    this.turns = turns;
+    turns.receiveWith((from, batch) -> {
+      lastReceived.put(from, batch.entries());
+      boolean applied = apply(batch);
+      if (applied) {
+        batch.entries().forEach(received);
+      }
+      return applied;
+    });
+  }
+
+  /** Requires the turn, and entries that are not {@linkplain RegistryKey#isInternal internal}. */
+  Outcome send(Map<String, byte[]> entries) {
+    if (entries.isEmpty() || !turns.othersSaveLater()) {
+      return Outcome.NOT_SENT;
+    }
+    EntryBatch batch = new EntryBatch(map.view(), entries);
+    return apply(batch) && turns.distribute(batch) ? Outcome.CONFIRMED : Outcome.UNCONFIRMED;
+  }
+
+  /** The last batch of each sender, which may have died before all members had it. */
+  Collection<Map<String, byte[]>> lastReceived() {
+    return lastReceived.values();
+  }
+
+  private boolean apply(EntryBatch batch) {
+    return isStable(batch.view())
+        && batch.entries().entrySet().stream()
+            .allMatch(each -> map.addLocal(each.getKey(), each.getValue()))
+        && isStable(batch.view());
+  }
+
+  /** A view without members is that of a merge. */
+  private boolean isStable(GridView view) {
+    return !view.members().isEmpty() && !map.isTransferring() && map.view().equals(view);
+  }
+}

@@ -1,0 +1,239 @@
+package io.supervised.engine.node.recovery;
+
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.ClusterHosts;
+import io.supervised.engine.core.ClusterSettings;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.MoveLimits;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.ProtocolConfig;
+import io.supervised.engine.core.State;
+import io.supervised.engine.core.Time;
+import io.supervised.engine.core.Timing;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.registry.replica.CatchUpGuard;
+import io.supervised.engine.registry.replica.ImportTurns;
+import io.supervised.engine.registry.replica.ReplicaContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Three starting nodes with a simulated data grid, of which only the first has a store with entries. */
+class DirectImportTest {
+
+  private static final Address ADDRESS = new Address("here", 1);
+  private static final int LARGE_FRAME = 10_000;
+
+  private final Map<UUID, Node> nodes = new ConcurrentHashMap<>();
+  private final AtomicLong topology = new AtomicLong();
+  private final AtomicInteger gridWrites = new AtomicInteger();
+  private final Map<String, byte[]> stored = new HashMap<>();
+  private final Node sender = new Node(1);
+  private final Node second = new Node(2);
+  private final Node third = new Node(3);
+
+  /** Runs before the third node receives a batch, and decides whether it does. */
+  private volatile BooleanSupplier reachesThird = () -> true;
+
+  DirectImportTest() {
+    byte[] entry = EntryCodec.of(TestEntries.started(1, 1));
+    IntStream.range(0, 2_100).forEach(number -> stored.put("cart-" + number, entry));
+  }
+
+  @AfterEach
+  void close() {
+    List.of(sender, second, third).forEach(node -> node.guard.close());
+  }
+
+  @Test
+  void entries_reach_all_replicas_without_the_data_grid() throws Exception {
+    importTogether();
+
+    assertThat(List.of(sender, second, third))
+        .allSatisfy(node -> assertThat(node.replica).containsOnlyKeys(stored.keySet()));
+    assertThat(gridWrites)
+        .as("only the last batch is repeated")
+        .hasValueLessThan(stored.size() / 2);
+  }
+
+  @Test
+  void a_batch_goes_through_the_data_grid_if_the_topology_changes() throws Exception {
+    reachesThird = () -> topology.incrementAndGet() > 0;
+
+    importTogether();
+
+    assertThat(third.replica).containsOnlyKeys(stored.keySet());
+  }
+
+  @Test
+  void a_receiver_completes_the_batch_of_a_sender_that_has_died() throws Exception {
+    reachesThird = () -> {
+      await().atMost(SOON).until(() -> second.replica.size() == sender.replica.size());
+      nodes.remove(sender.id);
+      topology.incrementAndGet();
+      throw new Crash();
+    };
+
+    assertThatThrownBy(this::importTogether).isInstanceOf(Crash.class);
+
+    assertThat(third.replica).isNotEmpty().containsOnlyKeys(second.replica.keySet());
+  }
+
+  private static final class Crash extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** The sender holds the turn from the beginning, so that the others wait for its batches. */
+  private void importTogether() throws Exception {
+    assertThat(sender.turns.acquireWhile(() -> true)).isTrue();
+    List<FutureTask<?>> others = new ArrayList<>();
+    for (Node node : List.of(second, third)) {
+      FutureTask<?> task = new FutureTask<>(() -> node.importFrom(new HashMap<>()));
+      others.add(task);
+      new Thread(task).start();
+      await().atMost(SOON).until(() -> node.hasAsked);
+    }
+    try {
+      sender.importFrom(new HashMap<>(stored));
+    } finally {
+      for (FutureTask<?> task : others) {
+        task.get(SOON.toSeconds(), TimeUnit.SECONDS);
+      }
+    }
+  }
+
+  private final class Node implements ReplicatedMap {
+    final UUID id;
+    final Map<String, byte[]> replica = new ConcurrentHashMap<>();
+    final CatchUpGuard guard;
+    final ImportTurns turns;
+    volatile boolean hasAsked;
+
+    Node(int number) {
+      id = new UUID(0, number);
+      State state = new State(
+          new ProtocolConfig(
+              Timing.of(3_000),
+              new ClusterHosts(List.of(ADDRESS), 1, 0),
+              false,
+              false,
+              false,
+              MoveLimits.of(8, 0, 0)),
+          new Member(
+              new NodeId(id),
+              "n" + number,
+              ADDRESS,
+              id,
+              new ClusterSettings(4, "replicated", 1, 3_000, "1 of 1", "none", "safe", "all")),
+          new Time(0, 0));
+      ReplicaContext context = new ReplicaContext(
+          "n" + number,
+          3,
+          false,
+          SOON,
+          Optional.empty(),
+          () -> state,
+          key -> 0,
+          nodes::containsKey,
+          lost -> {});
+      guard = new CatchUpGuard(context, this::send);
+      turns = guard.importTurns(context);
+      turns.begin(() -> view().members());
+      nodes.put(id, this);
+    }
+
+    Map<String, byte[]> importFrom(Map<String, byte[]> entries) throws InterruptedException {
+      return new StoreImport(id.toString(), SOON, turns)
+          .fromDirectory(entries, this, true, (key, entry) -> {});
+    }
+
+    private boolean send(UUID to, byte[] frame) {
+      hasAsked |= frame[0] > 0; // a request, not a reply
+      Node receiver = nodes.get(to);
+      boolean arrives = receiver != null
+          && (frame.length < LARGE_FRAME || !to.equals(third.id) || reachesThird.getAsBoolean());
+      if (arrives) {
+        receiver.guard.receive(id, frame, 0, frame.length);
+      }
+      return arrives;
+    }
+
+    @Override
+    public boolean addLocal(String key, byte[] entry) {
+      replica.put(key, entry);
+      return true;
+    }
+
+    @Override
+    public Set<String> writeBatch(Map<String, byte[]> entries) {
+      gridWrites.addAndGet(entries.size());
+      nodes.values().forEach(node -> node.replica.putAll(entries));
+      return entries.keySet();
+    }
+
+    @Override
+    public byte @Nullable [] get(String key) {
+      return replica.get(key);
+    }
+
+    @Override
+    public GridView view() {
+      return new GridView(topology.get(), nodes.keySet());
+    }
+
+    @Override
+    public CompletionStage<Optional<byte[]>> replace(
+        String key, byte @Nullable [] expected, byte[] next) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove(String key, byte[] expected) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void forEach(BiConsumer<String, byte[]> action) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void forEachLocal(BiConsumer<String, byte[]> action) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void forEachIn(int segment, BiConsumer<String, byte[]> action) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void observe(Observer observer) {
+      throw new UnsupportedOperationException();
+    }
+  }
+}
