@@ -73,6 +73,7 @@ final class RegistryStartup {
             cluster::segmentOf,
             cluster::segmentOfKey,
             cluster.importTurns(),
+            cluster::size,
             cluster.replicas().map(ReplicaManager::journal))
         .restore(() -> {
           ReplicatedMap data = start();

@@ -50,11 +50,13 @@ public final class RestartMarks {
 
   /** Whether a stored state has lost against one that was changed without knowing it. Must be asked before {@link #include}. */
   public boolean isLost(String key, byte[] stored) {
+    if (!RegistryKey.isState(key) || marks.firstKey() == UPCOMING) {
+      return false;
+    }
     Version changed = changed(stored);
     Map.Entry<Long, Map<Integer, Version>> restart =
         marks.higherEntry(changed.grant().round());
-    if (!RegistryKey.isState(key)
-        || restart == null
+    if (restart == null
         || restart.getKey() == UPCOMING
         || changed.compareTo(restart.getValue().getOrDefault(segment(key), Version.NONE)) <= 0) {
       return false;

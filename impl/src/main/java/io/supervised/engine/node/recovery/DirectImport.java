@@ -8,7 +8,9 @@ import io.supervised.engine.registry.replica.ImportTurns.EntryBatch;
 import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
@@ -22,6 +24,8 @@ final class DirectImport {
   private final ImportTurns turns;
   private final Map<UUID, Map<String, byte[]>> lastReceived = new ConcurrentHashMap<>();
 
+  private volatile CompletableFuture<Void> passing = CompletableFuture.completedFuture(null);
+
   /** The outcome of {@link #send}. */
   enum Outcome {
     /** No member has received the entries. */
@@ -31,15 +35,20 @@ final class DirectImport {
     CONFIRMED
   }
 
-  /** Begins to accept batches, and passes each of their entries to {@code received}. */
-  DirectImport(ReplicatedMap map, ImportTurns turns, BiConsumer<String, byte[]> received) {
+  /** Begins to accept batches. The executor passes their entries to {@code received}, while the sender prepares the next batch. */
+  DirectImport(
+      ReplicatedMap map,
+      ImportTurns turns,
+      Executor executor,
+      BiConsumer<String, byte[]> received) {
     this.map = map;
     this.turns = turns;
     turns.receiveWith((from, batch) -> {
       lastReceived.put(from, batch.entries());
       boolean applied = apply(batch);
       if (applied) {
-        batch.entries().forEach(received);
+        passing.join(); // bounds the heap that batches take
+        passing = CompletableFuture.runAsync(() -> batch.entries().forEach(received), executor);
       }
       return applied;
     });
@@ -54,8 +63,10 @@ final class DirectImport {
     return apply(batch) && turns.distribute(batch) ? Outcome.CONFIRMED : Outcome.UNCONFIRMED;
   }
 
-  /** The last batch of each sender, which may have died before all members had it. */
-  Collection<Map<String, byte[]>> lastReceived() {
+  /** Stops accepting batches, and returns the last one of each sender, which may have died before all members had it. */
+  Collection<Map<String, byte[]>> finish() throws InterruptedException {
+    turns.beginSaving();
+    passing.join();
     return lastReceived.values();
   }
 

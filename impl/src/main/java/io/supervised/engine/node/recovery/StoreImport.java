@@ -1,20 +1,24 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.spill.EntryBatches;
+import io.supervised.engine.registry.spill.SpillMap;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** Replicates the stored entries of a starting node, batch by batch. The time limit applies to each batch. Not thread-safe. */
 final class StoreImport {
@@ -33,23 +37,25 @@ final class StoreImport {
   private final String node;
   private final Duration timeout;
   private final ImportTurns turns;
+  private final IntSupplier connectedNodes;
   private final long startNanos = System.nanoTime();
   private int stored;
   private boolean hasTurn;
   private boolean yields = true;
 
-  StoreImport(String node, Duration timeout, ImportTurns turns) {
+  StoreImport(String node, Duration timeout, ImportTurns turns, IntSupplier connectedNodes) {
     this.node = node;
     this.timeout = timeout;
     this.turns = turns;
+    this.connectedNodes = connectedNodes;
   }
 
   /** Returns the states without which the cluster has continued. This node must have the turn. */
-  Map<String, byte[]> fromDatabase(Map<String, byte[]> entries, ReplicatedMap map)
+  Map<String, byte[]> fromDatabase(SpillMap entries, ReplicatedMap map)
       throws InterruptedException {
     stored = entries.size();
     EntryRestorer restorer = new EntryRestorer(map);
-    EntryBatches.forEach(entries::forEach, batch -> {
+    EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
       if (isLarge()) {
         compared.different().keySet().removeAll(map.writeStoredBatch(compared.absent()));
@@ -66,21 +72,24 @@ final class StoreImport {
    * @param imported receives each entry once the data grid has it, or a newer one; on any thread
    */
   Map<String, byte[]> fromDirectory(
-      Map<String, byte[]> entries,
-      ReplicatedMap map,
-      boolean replicated,
-      BiConsumer<String, byte[]> imported)
+      SpillMap entries, ReplicatedMap map, boolean replicated, BiConsumer<String, byte[]> imported)
       throws InterruptedException {
     stored = entries.size();
-    DirectImport direct = new DirectImport(map, turns, (key, entry) -> {
+    Executor threads =
+        task -> DaemonThreads.create(task, "supervised-" + node + "-import").start();
+    DirectImport direct = new DirectImport(map, turns, threads, (key, entry) -> {
       if (entries.remove(key, entry)) { // saves the comparison
         imported.accept(key, entry);
       }
     });
     EntryRestorer restorer = new EntryRestorer(map);
-    EntryBatches.forEach(entries::forEach, batch -> {
+    EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
       if (isLarge() && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
+        // a node that is still loading would get the first batches by state transfer, which is
+        // slower
+        yields =
+            yields && awaitWhile(() -> map.view().members().size() < connectedNodes.getAsInt());
         hasTurn = turns.acquireWhile(() ->
             batch.keySet().stream().filter(key -> map.getLocal(key) == null).count()
                 >= MANY_ABSENT);
@@ -92,8 +101,7 @@ final class StoreImport {
       restore(compared.different(), restorer);
       batch.forEach(imported);
     });
-    turns.beginSaving();
-    for (Map<String, byte[]> batch : direct.lastReceived()) {
+    for (Map<String, byte[]> batch : direct.finish()) {
       repair(batch, map);
     }
     return restorer.discarded();

@@ -8,6 +8,7 @@ import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaJournal;
+import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ public record StoreRecovery(
     ToIntFunction<String> segmentOf,
     ToIntFunction<String> segmentOfKey,
     ImportTurns turns,
+    IntSupplier connectedNodes,
     Optional<ReplicaJournal> replicas) {
 
   /**
@@ -48,7 +51,7 @@ public record StoreRecovery(
    * @param data opens the data grid
    */
   public Restored restore(Supplier<ReplicatedMap> data) throws InterruptedException {
-    StoreImport stored = new StoreImport(node, timeout, turns);
+    StoreImport stored = new StoreImport(node, timeout, turns, connectedNodes);
     store.open(node, segmentOfKey);
     if (!store.isShared()) {
       return fromDirectory(stored, data);
@@ -68,7 +71,7 @@ public record StoreRecovery(
       return new Restored(turns.completeUntil().orElseThrow(), Map.of(), Optional.empty());
     }
     AtomicLong lastRound = new AtomicLong(store.lastArchivedRound());
-    Map<String, byte[]> entries =
+    SpillMap entries =
         store.load((key, entry) -> lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max));
     Map<String, byte[]> discarded = stored.fromDatabase(entries, present);
     store.catchUp();
@@ -80,7 +83,7 @@ public record StoreRecovery(
       throws InterruptedException {
     AtomicLong lastRound = new AtomicLong();
     Set<String> replicaKeys = new HashSet<>();
-    Map<String, byte[]> entries = store.load((key, entry) -> {
+    SpillMap entries = store.load((key, entry) -> {
       lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max);
       if (ReplicaJournal.isKey(key)) {
         replicaKeys.add(key);

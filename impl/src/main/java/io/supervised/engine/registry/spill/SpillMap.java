@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Queue;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,6 +174,30 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     resident.forEach(action);
     children.readUnshared(other.children, entry -> action.accept(entry.getKey(), entry.getValue()));
     states.readUnshared(other.states, entry -> action.accept(entry.getKey(), entry.getValue()));
+  }
+
+  /**
+   * Visits the entries in the order in which they were evicted, which reads the file sequentially. Meanwhile, entries may be removed, but none may
+   * be written.
+   */
+  public void forEachInFileOrder(BiConsumer<String, byte[]> action) {
+    resident.forEach(action);
+    for (SpillTable table : tables()) {
+      for (long slot : locked(table::inFileOrder)) {
+        Map.Entry<String, byte[]> entry = locked(() -> table.remaining(slot));
+        if (entry != null) {
+          action.accept(entry.getKey(), entry.getValue());
+        }
+      }
+    }
+  }
+
+  private synchronized List<SpillTable> tables() {
+    return List.of(children, states);
+  }
+
+  private synchronized <T extends @Nullable Object> T locked(Supplier<T> read) {
+    return read.get();
   }
 
   @Override

@@ -130,6 +130,21 @@ final class SpillTable {
     }
   }
 
+  /** The present slots, in the order of their records. */
+  long[] inFileOrder() {
+    return Arrays.stream(slots)
+        .filter(slot -> slot != 0)
+        .map(slot -> Long.rotateLeft(slot, HASH_BITS))
+        .sorted()
+        .map(rotated -> Long.rotateRight(rotated, HASH_BITS))
+        .toArray();
+  }
+
+  /** The entry of a slot from {@link #inFileOrder}; null if it has been removed. Nothing may have been written since. */
+  Map.@Nullable Entry<String, byte[]> remaining(long slot) {
+    return contains(slot) ? entry(slot) : null;
+  }
+
   private boolean contains(long slot) {
     int at = home(hash(slot), slots);
     while (slots[at] != 0 && slots[at] != slot) {

@@ -136,9 +136,8 @@ final class DatabaseLocation implements StoreLocation {
       return refuses && migration.isComplete();
     }
 
-    private Map<String, byte[]> load(SpillFile spill, BiConsumer<String, byte[]> observer)
-        throws Exception {
-      Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
+    private SpillMap load(SpillFile spill, BiConsumer<String, byte[]> observer) throws Exception {
+      SpillMap entries = new SpillMap(spill, RESIDENT_BYTES);
       reload((key, entry) -> {
         observer.accept(key, entry);
         entries.put(key, entry);

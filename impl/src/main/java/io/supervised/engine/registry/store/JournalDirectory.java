@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
@@ -39,9 +38,9 @@ record JournalDirectory(
         new JournalBackend(this, names, previousJournals, spill));
   }
 
-  private Map<String, byte[]> read(
+  private SpillMap read(
       PreviousJournals journals, SpillFile spill, BiConsumer<String, byte[]> observer) {
-    Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
+    SpillMap entries = new SpillMap(spill, RESIDENT_BYTES);
     try {
       journals.read((key, entry) -> {
         observer.accept(key, entry);

@@ -136,7 +136,7 @@ public final class Store {
    * @param observer receives each entry as it is read, including those that a newer one supersedes
    * @throws StartupException if the store has unreadable data that must not be lost
    */
-  public Map<String, byte[]> load(BiConsumer<String, byte[]> observer) {
+  public SpillMap load(BiConsumer<String, byte[]> observer) {
     return requireNonNull(opened, "not open")
         .loader()
         .apply(observer.andThen((key, entry) -> progress.incrementAndGet()));

@@ -2,8 +2,8 @@ package io.supervised.engine.registry.store;
 
 import io.supervised.StartupException;
 import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.spill.SpillMap;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -18,10 +18,9 @@ interface StoreLocation {
    *
    * @param loader reads the newest entry of each key that the data grid must hold, and passes every entry that it reads to its argument
    */
-  record Opened(
-      Function<BiConsumer<String, byte[]>, Map<String, byte[]>> loader, StoreBackend backend) {
+  record Opened(Function<BiConsumer<String, byte[]>, SpillMap> loader, StoreBackend backend) {
 
-    Map<String, byte[]> entries() {
+    SpillMap entries() {
       return loader.apply((key, entry) -> {});
     }
   }

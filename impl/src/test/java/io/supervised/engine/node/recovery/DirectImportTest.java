@@ -22,6 +22,9 @@ import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.replica.CatchUpGuard;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaContext;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.spill.SpillMap;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +44,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Three starting nodes with a simulated data grid, of which only the first has a store with entries. */
 class DirectImportTest {
@@ -59,7 +63,10 @@ class DirectImportTest {
   /** Runs before the third node receives a batch, and decides whether it does. */
   private volatile BooleanSupplier reachesThird = () -> true;
 
-  DirectImportTest() {
+  private final SpillFile spill;
+
+  DirectImportTest(@TempDir Path directory) {
+    spill = new SpillFile(directory);
     byte[] entry = EntryCodec.of(TestEntries.started(1, 1));
     IntStream.range(0, 2_100).forEach(number -> stored.put("cart-" + number, entry));
   }
@@ -67,6 +74,7 @@ class DirectImportTest {
   @AfterEach
   void close() {
     List.of(sender, second, third).forEach(node -> node.guard.close());
+    spill.close();
   }
 
   @Test
@@ -112,13 +120,13 @@ class DirectImportTest {
     assertThat(sender.turns.acquireWhile(() -> true)).isTrue();
     List<FutureTask<?>> others = new ArrayList<>();
     for (Node node : List.of(second, third)) {
-      FutureTask<?> task = new FutureTask<>(() -> node.importFrom(new HashMap<>()));
+      FutureTask<?> task = new FutureTask<>(() -> node.importFrom(Map.of()));
       others.add(task);
       new Thread(task).start();
       await().atMost(SOON).until(() -> node.hasAsked);
     }
     try {
-      sender.importFrom(new HashMap<>(stored));
+      sender.importFrom(stored);
     } finally {
       for (FutureTask<?> task : others) {
         task.get(SOON.toSeconds(), TimeUnit.SECONDS);
@@ -167,8 +175,10 @@ class DirectImportTest {
     }
 
     Map<String, byte[]> importFrom(Map<String, byte[]> entries) throws InterruptedException {
-      return new StoreImport(id.toString(), SOON, turns)
-          .fromDirectory(entries, this, true, (key, entry) -> {});
+      SpillMap loaded = new SpillMap(spill, 0);
+      loaded.putAll(entries);
+      return new StoreImport(id.toString(), SOON, turns, nodes::size)
+          .fromDirectory(loaded, this, true, (key, entry) -> {});
     }
 
     private boolean send(UUID to, byte[] frame) {

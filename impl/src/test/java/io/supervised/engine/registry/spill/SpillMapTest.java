@@ -56,6 +56,25 @@ class SpillMapTest {
   }
 
   @Test
+  void a_visit_in_file_order_omits_only_the_entries_that_were_removed_before_their_turn() {
+    SpillMap loaded = new SpillMap(file, 0);
+    List<String> keys =
+        IntStream.range(0, 1_000).mapToObj(number -> "c-" + number).toList();
+    keys.forEach(key -> loaded.put(key, new byte[] {1}));
+    List<String> visited = new ArrayList<>();
+
+    loaded.forEachInFileOrder((key, value) -> {
+      visited.add(key);
+      String next = keys.get(keys.indexOf(key) + 1);
+      assertThat(loaded.remove(next, new byte[] {2})).isFalse();
+      assertThat(loaded.remove(next, new byte[] {1})).isTrue();
+    });
+
+    assertThat(visited)
+        .isEqualTo(keys.stream().filter(key -> keys.indexOf(key) % 2 == 0).toList());
+  }
+
+  @Test
   void a_spill_map_behaves_like_a_map_and_its_snapshots_never_change() {
     Random random = new Random(1);
     SpillMap map = new SpillMap(file, 0);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,7 +157,7 @@ class JournalRecoveryTest {
     StoreLocation.Opened opened = new JournalDirectory(
             directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
-    Map<String, byte[]> entries = opened.entries();
+    SpillMap entries = opened.entries();
     return new StoreLocation.Opened(observer -> entries, opened.backend());
   }
 
