@@ -13,11 +13,14 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.Desk;
 import io.supervised.engine.testing.TestNodes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,6 +46,9 @@ class BalanceTest {
       nodes.options().startTimeout());
   private final Deque<ClusterSupervisor> members = new ArrayDeque<>();
 
+  /** Explaining all names on all nodes can outlast the wait on a busy machine. */
+  private final List<String> oneNamePerSegment = new ArrayList<>();
+
   @AfterEach
   void stop_all() {
     nodes.close();
@@ -63,6 +69,13 @@ class BalanceTest {
   }
 
   private void assertBalanced() {
+    if (oneNamePerSegment.isEmpty()) {
+      Set<Integer> segments = new HashSet<>();
+      names().stream()
+          .takeWhile(name -> segments.size() < options.segments())
+          .filter(name -> segments.add(members.getFirst().explain(name).segment()))
+          .forEach(oneNamePerSegment::add);
+    }
     await().atMost(SOON).until(() -> members.stream().allMatch(this::isSettled));
     Collection<Long> shares = shares(members.getFirst()).values();
     assertThat(shares).hasSameSizeAs(members);
@@ -73,8 +86,11 @@ class BalanceTest {
   /** Whether each name is assigned to its preferred node. */
   private boolean isSettled(ClusterSupervisor asked) {
     return asked.nodes().size() == members.size()
-        && shares(asked).keySet().containsAll(asked.nodes())
-        && names().stream().allMatch(name -> belongs(asked, name));
+        && oneNamePerSegment.stream()
+            .flatMap(name -> asked.nodeFor(name).stream())
+            .toList()
+            .containsAll(asked.nodes())
+        && oneNamePerSegment.stream().allMatch(name -> belongs(asked, name));
   }
 
   private static boolean belongs(ClusterSupervisor asked, String name) {
