@@ -86,10 +86,8 @@ final class StoreImport {
     EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
       if (isLarge() && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
-        // a node that is still loading would get the first batches by state transfer, which is
-        // slower
-        yields =
-            yields && awaitWhile(() -> map.view().members().size() < connectedNodes.getAsInt());
+        // a node that is still loading would need a state transfer, which is slower
+        awaitWhile(() -> map.view().members().size() < connectedNodes.getAsInt());
         hasTurn = turns.acquireWhile(() ->
             batch.keySet().stream().filter(key -> map.getLocal(key) == null).count()
                 >= MANY_ABSENT);
