@@ -3,10 +3,11 @@ package io.supervised.examples.quickstart;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * A node process: a CDI container whose extension joins the cluster and runs a share of the
@@ -21,33 +22,31 @@ final class Node {
 
   private Node() {}
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws InterruptedException {
     System.setOut(System.err); // the standard output belongs to the Reporter
+    BlockingQueue<Boolean> questions = new LinkedBlockingQueue<>();
+    Thread input = new Thread(() -> read(questions), "input");
+    input.setDaemon(true);
+    input.start();
     try (SeContainer container = SeContainerInitializer.newInstance().initialize()) {
-      answer(container.select(Reporter.class).get());
-      haltUnlessClosedInTime();
+      Reporter reporter = container.select(Reporter.class).get();
+      while (questions.take()) {
+        reporter.status();
+      }
     }
   }
 
-  private static void answer(Reporter reporter) throws IOException {
-    var questions = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    while (questions.readLine() != null) {
-      reporter.status();
+  /** Adds true for each line and false at the end. Then halts a node that is stuck in its start or shutdown. */
+  private static void read(BlockingQueue<Boolean> questions) {
+    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+        .lines()
+        .forEach(line -> questions.add(true));
+    questions.add(false);
+    try {
+      Thread.sleep(PATIENCE.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
-  }
-
-  private static void haltUnlessClosedInTime() {
-    Thread watch = new Thread(
-        () -> {
-          try {
-            Thread.sleep(PATIENCE.toMillis());
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-          Runtime.getRuntime().halt(1);
-        },
-        "watch");
-    watch.setDaemon(true);
-    watch.start();
+    Runtime.getRuntime().halt(1);
   }
 }
