@@ -29,7 +29,7 @@ import java.lang.annotation.Target;
  * <p>It is a definition error to combine this annotation with {@code @Supervised}, or to inject the class without an id. The annotation
  * can also be applied through a stereotype. Subclasses do not inherit it.
  */
-@Stereotype // first, or Payara 6 no longer takes @Supervised for a bean defining annotation
+@Stereotype // must come first, or Payara 6 does not discover @Supervised beans
 @Supervised(onDemand = true, durability = Durability.EACH_CALL)
 @Documented
 @Retention(RUNTIME)
