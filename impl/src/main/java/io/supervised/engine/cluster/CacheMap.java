@@ -8,6 +8,8 @@ import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.replica.DirectWrites;
+import io.supervised.engine.registry.spill.LoadedEntries;
+import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.Store;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -201,6 +203,16 @@ public final class CacheMap implements ReplicatedMap {
   @Override
   public boolean addLocal(String key, byte[] entry) {
     return evicts() && evicting.orElseThrow().add(topology().getSegment(key), key, entry);
+  }
+
+  @Override
+  public List<SpillMap> adoptLocal(LoadedEntries entries) {
+    EvictingContainer container = evicting.orElseThrow();
+    return segments()
+        .mapToObj(
+            segment -> entries.moveInto(segment, container.segment(segment).orElseThrow()))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   @Override

@@ -295,6 +295,14 @@ public interface EngineLog extends BasicLogger {
   void restored(String node, int entries, long millis);
 
   @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 4811,
+      value =
+          "Node '%s' replicates %d stored entries one batch at a time, because a node joined, left or did not reply"
+              + " while they were being restored. The start takes longer, and nothing is lost")
+  void importRepeated(String node, int entries);
+
+  @LogMessage(level = Logger.Level.INFO)
   @Message(id = 4810, value = "A node of cluster '%s' has been starting for %s. It is %s")
   void starting(String cluster, @FormatWith(DurationText.class) Duration time, String step);
 

@@ -1,6 +1,8 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.spill.LoadedEntries;
+import io.supervised.engine.registry.spill.SpillMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,12 +132,21 @@ public interface ReplicatedMap {
     return false;
   }
 
+  /**
+   * Moves the evictable entries that a node has loaded into its own copy, without notifying the store or the observers.
+   *
+   * @return the moved entries, by segment
+   */
+  default List<SpillMap> adoptLocal(LoadedEntries entries) {
+    return List.of();
+  }
+
   /** False if this node has a replica that lacks the key. Asks no other node. */
   default boolean mayContain(String key) {
     return getLocal(key) != null;
   }
 
-  /** Copies this node's entries without loading evicted ones. The copies outlast the data grid, until the store closes. */
+  /** Copies this node's entries without loading evicted ones, by segment if it evicts. The copies outlast the data grid, until the store closes. */
   default List<Map<String, byte[]>> localSnapshot() {
     Map<String, byte[]> copy = new HashMap<>();
     forEachLocal(copy::put);

@@ -58,7 +58,8 @@ public final class RestartMarks {
         marks.higherEntry(changed.grant().round());
     if (restart == null
         || restart.getKey() == UPCOMING
-        || changed.compareTo(restart.getValue().getOrDefault(segment(key), Version.NONE)) <= 0) {
+        || changed.compareTo(restart.getValue().getOrDefault(segment(key, hash), Version.NONE))
+            <= 0) {
       return false;
     }
     byte[] present = map.get(key);
@@ -73,11 +74,38 @@ public final class RestartMarks {
   public void include(String key, byte[] entry) {
     Version changed = changed(entry);
     if (!changed.equals(Version.NONE)) {
-      int segment = segment(key);
-      marks
-          .tailMap(changed.grant().round(), false)
-          .values()
-          .forEach(restart -> restart.merge(segment, changed, RestartMarks::later));
+      include(segment(key, hash), changed);
+    }
+  }
+
+  /** Notes that the cluster will have seen a store. That suffices for the entries that all members have: earlier marks include those. */
+  public void include(Latest stored) {
+    stored.versions.forEach(this::include);
+  }
+
+  private void include(int segment, Version changed) {
+    marks
+        .tailMap(changed.grant().round(), false)
+        .values()
+        .forEach(restart -> restart.merge(segment, changed, RestartMarks::later));
+  }
+
+  /** Collects the latest version of each segment while a store is read. */
+  public static final class Latest {
+
+    private final ToIntFunction<String> hash;
+    private final Map<Integer, Version> versions = new HashMap<>();
+
+    /** The function gives the segment of a name. */
+    public Latest(ToIntFunction<String> hash) {
+      this.hash = hash;
+    }
+
+    public void include(String key, byte[] entry) {
+      Version changed = changed(entry);
+      if (!changed.equals(Version.NONE)) {
+        versions.merge(segment(key, hash), changed, RestartMarks::later);
+      }
     }
   }
 
@@ -118,7 +146,7 @@ public final class RestartMarks {
         .orElse(Version.NONE);
   }
 
-  private int segment(String key) {
+  private static int segment(String key, ToIntFunction<String> hash) {
     String child = RegistryKey.childOf(key);
     return RegistryKey.segment(child).orElseGet(() -> hash.applyAsInt(child));
   }

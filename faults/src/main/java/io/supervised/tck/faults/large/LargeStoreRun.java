@@ -36,7 +36,7 @@ public final class LargeStoreRun {
   private static final String HELP = """
       --store=postgresql|directories
       --children=1000000  passivated children, each with a pending reminder
-      --bytes=N           size of a state; 1000 in PostgreSQL, 100 in directories
+      --bytes=1000        size of a state
       --seconds=40        for how long 200 reminders a second are due, in PostgreSQL
       --heap=256          megabytes for each node
       --port=27400        the first of ten ports
@@ -86,7 +86,7 @@ public final class LargeStoreRun {
     try (AppCluster cluster = new AppCluster(
         folder, options.number("heap", 256, 64), settings, Parcel.class, ParcelCommands.class)) {
       AppProcess template = cluster.start("template", directoryOf("template"));
-      template.ask("send", Seeder.TEMPLATE, options.number("bytes", database ? 1_000 : 100, 9));
+      template.ask("send", Seeder.TEMPLATE, options.number("bytes", 1_000, 9));
       AppCluster.await("the passivation", () -> template.ask("count").equals("1"));
       template.stop();
       Seeder seeder = new Seeder(directory("template"));
@@ -115,8 +115,10 @@ public final class LargeStoreRun {
   private void inDirectories(AppCluster cluster, Seeder seeder)
       throws IOException, InterruptedException {
     for (int node = 1; node <= NODES; node++) {
+      // nodes do not stop at the same moment, so their journals differ
+      int stored = children - (NODES - node) * children / 1_000;
       seeder.seed(
-          directory("n" + node), "n" + node, 0, children, number -> Seeder.FAR_DUE_MILLIS + number);
+          directory("n" + node), "n" + node, 0, stored, number -> Seeder.FAR_DUE_MILLIS + number);
     }
     check("restart in seconds", start(cluster, NODES), MAX_DIRECTORY_SECONDS);
     verify(children);

@@ -53,7 +53,7 @@ public final class EvictingContainer {
     Supplier<Object> supplier = () -> new EvictingSegment(eviction.newSegment());
     PrivateField.SEGMENT_SUPPLIER.set(container, supplier);
     for (int segment = 0; segment < segments.length(); segment++) {
-      segments.set(segment, supplier.get());
+      segments.set(segment, new EvictingSegment(eviction.initialSegment(segment)));
     }
   }
 

@@ -71,14 +71,14 @@ final class DirectImport {
   }
 
   private boolean apply(EntryBatch batch) {
-    return isStable(batch.view())
+    return isStable(map, batch.view())
         && batch.entries().entrySet().stream()
             .allMatch(each -> map.addLocal(each.getKey(), each.getValue()))
-        && isStable(batch.view());
+        && isStable(map, batch.view());
   }
 
   /** A view without members is that of a merge. */
-  private boolean isStable(GridView view) {
+  static boolean isStable(ReplicatedMap map, GridView view) {
     return !view.members().isEmpty() && !map.isTransferring() && map.view().equals(view);
   }
 }

@@ -1,18 +1,23 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.core.GridView;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.spill.EntryBatches;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillMap;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +39,8 @@ final class StoreImport {
   /** How many times its own duration a node waits for the imports of others. */
   private static final int WAIT_FACTOR = 3;
 
+  private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final String node;
   private final Duration timeout;
   private final ImportTurns turns;
@@ -42,6 +49,7 @@ final class StoreImport {
   private int stored;
   private boolean hasTurn;
   private boolean yields = true;
+  private boolean awaitsLoading = true;
 
   StoreImport(String node, Duration timeout, ImportTurns turns, IntSupplier connectedNodes) {
     this.node = node;
@@ -51,7 +59,7 @@ final class StoreImport {
   }
 
   /** Returns the states without which the cluster has continued. This node must have the turn. */
-  Map<String, byte[]> fromDatabase(SpillMap entries, ReplicatedMap map)
+  Map<String, byte[]> fromDatabase(LoadedEntries entries, ReplicatedMap map)
       throws InterruptedException {
     stored = entries.size();
     EntryRestorer restorer = new EntryRestorer(map);
@@ -69,10 +77,13 @@ final class StoreImport {
    * Returns the states without which the cluster has continued.
    *
    * @param replicated whether all nodes have the same entries, so that they take turns
-   * @param imported receives each entry once the data grid has it, or a newer one; on any thread
+   * @param imported receives each entry once the data grid has it, or a newer one, except for those that all members have stored; on any thread
    */
   Map<String, byte[]> fromDirectory(
-      SpillMap entries, ReplicatedMap map, boolean replicated, BiConsumer<String, byte[]> imported)
+      LoadedEntries entries,
+      ReplicatedMap map,
+      boolean replicated,
+      BiConsumer<String, byte[]> imported)
       throws InterruptedException {
     stored = entries.size();
     Executor threads =
@@ -82,12 +93,16 @@ final class StoreImport {
         imported.accept(key, entry);
       }
     });
+    List<SpillMap> unconfirmed = isLarge() && replicated ? adoptCommon(entries, map) : List.of();
+    turns.comparison().end();
+    for (SpillMap segment : unconfirmed) {
+      EntryBatches.forEach(segment::forEachInFileOrder, batch -> repair(batch, map));
+    }
     EntryRestorer restorer = new EntryRestorer(map);
     EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
       if (isLarge() && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
-        // a node that is still loading would need a state transfer, which is slower
-        awaitWhile(() -> map.view().members().size() < connectedNodes.getAsInt());
+        awaitLoadingNodes(map);
         hasTurn = turns.acquireWhile(() ->
             batch.keySet().stream().filter(key -> map.getLocal(key) == null).count()
                 >= MANY_ABSENT);
@@ -103,6 +118,44 @@ final class StoreImport {
       repair(batch, map);
     }
     return restorer.discarded();
+  }
+
+  /**
+   * Moves the entries that all members have stored alike into this node's replica, so that they are neither read again nor sent. As with a
+   * {@link DirectImport}, the view must be the same before and afterwards.
+   *
+   * @return the moved entries if it is not certain that all members have done the same; otherwise none
+   */
+  private List<SpillMap> adoptCommon(LoadedEntries entries, ReplicatedMap map)
+      throws InterruptedException {
+    long[] digests = entries.digests();
+    if (turns.comparison().compare(digests, map.view(), patience()).isEmpty()) {
+      return List.of(); // a node that joins a running cluster waits for no other
+    }
+    awaitLoadingNodes(map);
+    GridView view = map.view();
+    Optional<BitSet> different = turns.comparison().compare(digests, view, patience());
+    long used = Arrays.stream(digests).filter(digest -> digest != 0).count();
+    if (different.isEmpty() || different.get().cardinality() > used / 2) {
+      return List.of();
+    }
+    entries.exclude(different.get());
+    if (!DirectImport.isStable(map, view)) {
+      return List.of();
+    }
+    List<SpillMap> adopted = map.adoptLocal(entries);
+    if (DirectImport.isStable(map, view) && turns.comparison().confirm(view, patience())) {
+      return List.of();
+    }
+    EngineLog.LOG.importRepeated(node, adopted.stream().mapToInt(SpillMap::size).sum());
+    return adopted;
+  }
+
+  /** A node that is still loading would need a state transfer, which is slower. */
+  private void awaitLoadingNodes(ReplicatedMap map) throws InterruptedException {
+    awaitsLoading = awaitsLoading
+        && awaitWhile(
+            () -> map.view().members().size() < connectedNodes.getAsInt() || map.isTransferring());
   }
 
   /** Returns the keys whose write is confirmed. */
@@ -188,10 +241,17 @@ final class StoreImport {
 
   /** Returns false if it has given up. */
   private boolean awaitWhile(BooleanSupplier busy) throws InterruptedException {
-    long deadline = System.nanoTime() + WAIT_FACTOR * (System.nanoTime() - startNanos);
-    while (busy.getAsBoolean() && System.nanoTime() - deadline < 0) {
+    BooleanSupplier patient = patience();
+    while (busy.getAsBoolean() && patient.getAsBoolean()) {
       Thread.sleep(RETRY_MILLIS);
     }
-    return System.nanoTime() - deadline < 0;
+    return patient.getAsBoolean();
+  }
+
+  /** Whether a wait for other nodes that begins now may continue. */
+  private BooleanSupplier patience() {
+    long deadline = System.nanoTime()
+        + Math.max(MIN_WAIT_NANOS, WAIT_FACTOR * (System.nanoTime() - startNanos));
+    return () -> System.nanoTime() - deadline < 0;
   }
 }

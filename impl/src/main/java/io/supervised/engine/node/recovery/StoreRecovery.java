@@ -8,7 +8,7 @@ import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaJournal;
-import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ public record StoreRecovery(
       return new Restored(turns.completeUntil().orElseThrow(), Map.of(), Optional.empty());
     }
     AtomicLong lastRound = new AtomicLong(store.lastArchivedRound());
-    SpillMap entries =
+    LoadedEntries entries =
         store.load((key, entry) -> lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max));
     Map<String, byte[]> discarded = stored.fromDatabase(entries, present);
     store.catchUp();
@@ -83,7 +83,9 @@ public record StoreRecovery(
       throws InterruptedException {
     AtomicLong lastRound = new AtomicLong();
     Set<String> replicaKeys = new HashSet<>();
-    SpillMap entries = store.load((key, entry) -> {
+    RestartMarks.Latest latest = new RestartMarks.Latest(segmentOf);
+    LoadedEntries entries = store.load((key, entry) -> {
+      latest.include(key, entry);
       lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max);
       if (ReplicaJournal.isKey(key)) {
         replicaKeys.add(key);
@@ -100,6 +102,7 @@ public record StoreRecovery(
     }
     RestartMarks before = new RestartMarks(present, segmentOf);
     RestartMarks marks = new RestartMarks(present, segmentOf);
+    marks.include(latest);
     Map<String, byte[]> discarded = new HashMap<>();
     discarded.putAll(stored.fromDirectory(entries, present, replicas.isEmpty(), (key, entry) -> {
       synchronized (marks) {
@@ -131,6 +134,15 @@ public record StoreRecovery(
     @Override
     public void forEach(BiConsumer<String, byte[]> action) {
       map.forEachLocal(action);
+      replicas.ifPresent(journal -> journal.forEach(action));
+    }
+
+    @Override
+    public void forEachNotIn(LoadedEntries loaded, BiConsumer<String, byte[]> action) {
+      List<Map<String, byte[]>> segments = map.localSnapshot();
+      for (int segment = 0; segment < segments.size(); segment++) {
+        loaded.forEachAddedTo(segment, segments.get(segment), action);
+      }
       replicas.ifPresent(journal -> journal.forEach(action));
     }
 

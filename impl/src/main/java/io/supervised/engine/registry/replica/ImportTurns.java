@@ -65,6 +65,7 @@ public final class ImportTurns {
 
   private final ReplicaContext context;
   private final ReplicaChannel channel;
+  private final StoreComparison comparison;
 
   /** The last reply of each other member. A busy member that does not reply in time keeps its phase. */
   private final Map<UUID, Status> others = new HashMap<>();
@@ -76,6 +77,7 @@ public final class ImportTurns {
   ImportTurns(ReplicaContext context, ReplicaChannel channel) {
     this.context = context;
     this.channel = channel;
+    this.comparison = new StoreComparison(context, channel);
     channel.handle(ReplicaRequest.IMPORT, (from, unused) -> {
       Status status = own;
       EpochRecord epoch = context.state().get().epoch();
@@ -86,6 +88,11 @@ public final class ImportTurns {
     channel.handle(ReplicaRequest.IMPORTED, this::receive);
   }
 
+  /** The step that precedes the turns, with directories. */
+  public StoreComparison comparison() {
+    return comparison;
+  }
+
   /** Begins the import, among the members of the data grid. */
   public void begin(Supplier<Set<UUID>> grid) {
     members = grid;
@@ -94,6 +101,7 @@ public final class ImportTurns {
 
   /** Ends the import. The round is the last one in which a stored entry was written. */
   public void end(boolean sharedStore, long lastRound) {
+    comparison.end();
     own = new Status(sharedStore ? Phase.COMPLETE : Phase.DONE, lastRound);
   }
 

@@ -91,4 +91,8 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
   /** Stored entries for a node that is starting. */
   static final ReplicaRequest<ImportTurns.EntryBatch, Boolean> IMPORTED =
       new ReplicaRequest<>(11, ImportTurns.EntryBatch.CODEC, FLAG, PAGE);
+
+  /** The payload is whether to include the checksums. A node of release 95a146de replies with a failure. */
+  static final ReplicaRequest<Boolean, StoreComparison.Offer> STORED =
+      new ReplicaRequest<>(12, FLAG, StoreComparison.Offer.CODEC, PAGE);
 }

@@ -29,7 +29,16 @@ public final class HeapEvictor {
   }
 
   public Segment newSegment() {
-    Segment segment = new Segment(new SpillMap(file, 0));
+    return register(new SpillMap(file, 0));
+  }
+
+  /** A segment that can adopt the {@link LoadedEntries} with its number. */
+  public Segment initialSegment(int number) {
+    return register(SpillMap.ofSegment(file, number, 0));
+  }
+
+  private Segment register(SpillMap entries) {
+    Segment segment = new Segment(entries);
     segments.add(segment);
     return segment;
   }
@@ -38,6 +47,14 @@ public final class HeapEvictor {
   public void catchUp() {
     if (file.recover()) {
       List.copyOf(segments).forEach(Segment::evictAgain);
+    }
+  }
+
+  static boolean isPassivated(String key, byte[] entry) {
+    try {
+      return EntryCodec.read(key, entry).filter(ChildEntry::isPassivated).isPresent();
+    } catch (UncheckedIOException damaged) { // its reader reports that
+      return false;
     }
   }
 
@@ -83,14 +100,6 @@ public final class HeapEvictor {
       String name = RegistryKey.name(child);
       // pages of receipts are states without a child, like horizons, but numerous
       return !name.isEmpty() && Character.isISOControl(name.charAt(0)) && !RegistryKey.isPage(name);
-    }
-
-    private static boolean isPassivated(String key, byte[] entry) {
-      try {
-        return EntryCodec.read(key, entry).filter(ChildEntry::isPassivated).isPresent();
-      } catch (UncheckedIOException damaged) { // its reader reports that
-        return false;
-      }
     }
 
     private void evictAgain() {

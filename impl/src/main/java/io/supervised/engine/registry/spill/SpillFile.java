@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class SpillFile implements AutoCloseable {
 
   static final int BLOCK = 32 << 10;
+
+  /** The basis of the hash seeds of {@link SpillMap#ofSegment}. */
+  final long seed = ThreadLocalRandom.current().nextLong();
 
   private final Path directory;
   private final Opener opener;

@@ -1,12 +1,15 @@
 package io.supervised.engine.registry.spill;
 
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SegmentListing;
 import java.io.IOException;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. An iterator holds one page in the heap, and returns each key that exists throughout exactly once.
  */
 public final class SpillMap extends AbstractMap<String, byte[]> {
+
+  /** The number of groups into which {@link #bucket} divides the keys. */
+  static final int BUCKETS = 1 << 16;
 
   private static final int HASHES = 1 << SpillTable.HASH_BITS;
   private static final int PAGE_BYTES = 256 << 10;
@@ -61,6 +68,57 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     this.seed = seed;
     this.children = children;
     this.states = states;
+  }
+
+  /** An empty map that can {@linkplain #adopt adopt} another one of the same file and segment. */
+  static SpillMap ofSegment(SpillFile file, int segment, long allowance) {
+    SpillMap map = new SpillMap(
+        file, file.seed + segment * GOLDEN_RATIO, new SpillTable(file), new SpillTable(file));
+    map.allowance = allowance;
+    return map;
+  }
+
+  /**
+   * Moves the entries of another map of this segment into this one, without reading its evicted ones. Of two versions the newer one stays.
+   *
+   * @param superseded receives the entries of the other map for which this one has a newer version
+   */
+  synchronized void adopt(SpillMap other, BiConsumer<String, byte[]> superseded) {
+    if (other.seed != seed) {
+      throw new IllegalArgumentException("the maps belong to different segments");
+    }
+    synchronized (other) {
+      forEach((key, entry) -> {
+        byte[] stored = other.get(key);
+        if (stored == null || EntryCodec.isNewer(entry, stored)) {
+          other.set(key, entry, !resident.containsKey(key));
+          if (stored != null) {
+            superseded.accept(key, stored);
+          }
+        }
+      });
+      children = other.children;
+      states = other.states;
+      resident.keySet().retainAll(other.resident.keySet());
+      resident.putAll(other.resident);
+      other.children = new SpillTable(file);
+      other.states = new SpillTable(file);
+      other.resident.clear();
+    }
+  }
+
+  /** Moves the entries of some {@linkplain #bucket buckets} to another map, and reads no others. */
+  synchronized void moveTo(SpillMap other, BitSet buckets) {
+    List<String> moved = new ArrayList<>();
+    Consumer<Map.Entry<String, byte[]>> move = entry -> {
+      other.put(entry.getKey(), entry.getValue());
+      moved.add(entry.getKey());
+    };
+    resident.entrySet().stream()
+        .filter(entry -> buckets.get(bucket(entry.getKey())))
+        .forEach(move);
+    tables().forEach(table -> table.read(hash -> buckets.get(hash % BUCKETS), move));
+    moved.forEach(this::remove);
   }
 
   /** Returns an independent copy, without reading or writing the file. */
@@ -234,7 +292,16 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     return RegistryKey.isState(key) ? states : children;
   }
 
+  /** The same on all nodes. */
+  static int bucket(String key) {
+    return hash(key, 0) % BUCKETS;
+  }
+
   private int hash(String key) {
+    return hash(key, seed) / BUCKETS * BUCKETS + bucket(key);
+  }
+
+  private static int hash(String key, long seed) {
     long hash = seed;
     for (int at = 0; at < key.length(); at++) {
       hash = (hash ^ key.charAt(at)) * GOLDEN_RATIO;

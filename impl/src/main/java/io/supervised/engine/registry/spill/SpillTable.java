@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +126,15 @@ final class SpillTable {
   void readUnshared(SpillTable other, Consumer<Map.Entry<String, byte[]>> action) {
     for (long slot : slots) {
       if (slot != 0 && !(records == other.records && other.contains(slot))) {
+        action.accept(entry(slot));
+      }
+    }
+  }
+
+  /** Reads the entries whose hash passes a test. */
+  void read(IntPredicate hashes, Consumer<Map.Entry<String, byte[]>> action) {
+    for (long slot : slots) {
+      if (slot != 0 && hashes.test(hash(slot))) {
         action.accept(entry(slot));
       }
     }

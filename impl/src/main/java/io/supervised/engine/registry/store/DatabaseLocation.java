@@ -7,8 +7,8 @@ import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.spill.EntryBatches;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
-import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import io.supervised.engine.registry.store.Store.Entries;
@@ -72,7 +72,10 @@ final class DatabaseLocation implements StoreLocation {
         return true;
       });
       rows.stamp(READ_TIMEOUT);
-      return new Opened(observer -> starting(() -> rows.load(spill, observer)), rows);
+      return new Opened(
+          (segmentOfKey, observer) ->
+              starting(() -> rows.load(new LoadedEntries(spill, segmentOfKey), observer)),
+          rows);
     });
   }
 
@@ -136,11 +139,11 @@ final class DatabaseLocation implements StoreLocation {
       return refuses && migration.isComplete();
     }
 
-    private SpillMap load(SpillFile spill, BiConsumer<String, byte[]> observer) throws Exception {
-      SpillMap entries = new SpillMap(spill, RESIDENT_BYTES);
+    private LoadedEntries load(LoadedEntries entries, BiConsumer<String, byte[]> observer)
+        throws Exception {
       reload((key, entry) -> {
         observer.accept(key, entry);
-        entries.put(key, entry);
+        entries.add(key, entry);
       });
       known = entries;
       return entries;

@@ -1,6 +1,8 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.Store.Entries;
 import java.io.IOException;
@@ -11,12 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The journal of a running node. Compaction writes a snapshot to a temporary file while appends continue, and replaces the journal only once the
- * snapshot is durable. Thread-safe, with one compaction at a time.
+ * snapshot is durable. The first snapshot omits the entries of the {@link KeptJournals}. Thread-safe, with one compaction at a time.
  */
 final class JournalBackend implements StoreBackend {
 
@@ -33,6 +36,8 @@ final class JournalBackend implements StoreBackend {
   private final RecentAppends appended;
 
   private @Nullable JournalFile journal;
+  private KeptJournals kept;
+  private boolean keptLost;
   private long limit;
   private long checked = System.nanoTime();
   private boolean broken;
@@ -47,6 +52,7 @@ final class JournalBackend implements StoreBackend {
     this.directory = directory;
     this.names = names;
     this.previousJournals = previousJournals;
+    this.kept = KeptJournals.none(directory);
   }
 
   @Override
@@ -91,14 +97,26 @@ final class JournalBackend implements StoreBackend {
   public void synchronize(Entries entries, Consumer<EntryChange> missing) throws IOException {
     previousJournals.removeTemporaryFiles();
     Path target = names.next();
+    KeptJournals keepable = previousJournals.keepable();
+    Optional<LoadedEntries> stored = previousJournals.keptEntries().filter(any -> keepable.touch());
+    KeptJournals keeping = stored.isPresent() ? keepable : KeptJournals.none(directory);
     JournalFile next =
         new JournalFile(names.temporary(target), directory.origin(), directory.disk());
     Optional<JournalFile> obsolete = Optional.of(next);
     try {
       appended.setSnapshotRunning(true);
-      entries.forEach((key, entry) -> copy(EntryChange.write(key, entry), next));
+      BiConsumer<String, byte[]> copy = (key, entry) -> {
+        if (EntryCodec.isNewer(entry, stored.map(loaded -> loaded.get(key)).orElse(null))) {
+          copy(key, entry, next);
+        }
+        appended.seen(key, entry);
+      };
+      stored.ifPresentOrElse(
+          loaded -> entries.forEachNotIn(loaded, copy), () -> entries.forEach(copy));
+      keeping.sync();
       next.commit(true); // the long fsync, outside the lock
-      obsolete = switchTo(next, target);
+      obsolete =
+          switchTo(next, target, keeping, stored.map(LoadedEntries::bytes).orElse(0L));
     } finally {
       appended.setSnapshotRunning(false);
       obsolete.ifPresent(file -> {
@@ -106,21 +124,20 @@ final class JournalBackend implements StoreBackend {
         previousJournals.remove(file.path());
       });
     }
-    previousJournals.drop();
+    previousJournals.drop(keeping);
   }
 
-  private void copy(EntryChange change, JournalFile snapshot) {
+  private static void copy(String key, byte[] entry, JournalFile snapshot) {
     try {
-      snapshot.append(change.key(), change.entry());
+      snapshot.append(key, entry);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    appended.seen(change.key(), change.entry());
   }
 
-  /** Returns the previous journal. */
-  private synchronized Optional<JournalFile> switchTo(JournalFile next, Path target)
-      throws IOException {
+  /** Returns the previous journal. {@code keptBytes} is the size of the live entries in the kept journals. */
+  private synchronized Optional<JournalFile> switchTo(
+      JournalFile next, Path target, KeptJournals keeping, long keptBytes) throws IOException {
     if (closed) {
       throw new IOException("the store is closed");
     }
@@ -131,7 +148,9 @@ final class JournalBackend implements StoreBackend {
     directory.disk().syncDirectory(directory.directory());
     Optional<JournalFile> previous = Optional.ofNullable(journal);
     journal = next;
-    limit = Math.max(MIN_COMPACTION_BYTES, GROWTH * next.size());
+    kept = keeping;
+    keptLost = false;
+    limit = Math.max(MIN_COMPACTION_BYTES, GROWTH * (keptBytes + next.size())) - keeping.bytes();
     broken = false;
     appended.clear();
     return previous;
@@ -146,12 +165,13 @@ final class JournalBackend implements StoreBackend {
     if (System.nanoTime() - checked > CHECK_INTERVAL.toNanos()) {
       checked = System.nanoTime();
       previousJournals.forgetDeleted();
+      keptLost |= !kept.touch();
       if (!isIntact(current)) {
         broken = true;
         current.close(); // appends to a deleted file would succeed
       }
     }
-    return broken || current.size() > limit;
+    return broken || keptLost || current.size() > limit;
   }
 
   private boolean isIntact(JournalFile current) {

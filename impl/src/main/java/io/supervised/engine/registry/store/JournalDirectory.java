@@ -1,8 +1,7 @@
 package io.supervised.engine.registry.store;
 
-import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
-import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,20 +33,15 @@ record JournalDirectory(
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
     return new Opened(
-        observer -> read(previousJournals, spill, observer),
+        (segmentOfKey, observer) ->
+            read(previousJournals, new LoadedEntries(spill, segmentOfKey), observer),
         new JournalBackend(this, names, previousJournals, spill));
   }
 
-  private SpillMap read(
-      PreviousJournals journals, SpillFile spill, BiConsumer<String, byte[]> observer) {
-    SpillMap entries = new SpillMap(spill, RESIDENT_BYTES);
+  private LoadedEntries read(
+      PreviousJournals journals, LoadedEntries entries, BiConsumer<String, byte[]> observer) {
     try {
-      journals.read((key, entry) -> {
-        observer.accept(key, entry);
-        if (EntryCodec.isNewer(entry, entries.get(key))) {
-          entries.put(key, entry);
-        }
-      });
+      journals.read(observer.andThen(entries::add), entries::snapshot);
     } catch (IOException unusable) {
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }

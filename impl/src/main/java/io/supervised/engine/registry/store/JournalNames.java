@@ -64,10 +64,13 @@ final class JournalNames {
 
   /** Whether a journal has no writer: it belongs to a previous incarnation of this node, or has not been modified recently. */
   boolean isAbandoned(Path journal) {
+    return isOwn(journal) || isIdle(journal);
+  }
+
+  /** Whether a journal belongs to an incarnation of this node. */
+  boolean isOwn(Path journal) {
     String name = String.valueOf(journal.getFileName()).replace(temporary, "");
-    boolean ours =
-        name.startsWith(node) && name.substring(node.length()).matches(INCARNATION_SUFFIX);
-    return ours || isIdle(journal);
+    return name.startsWith(node) && name.substring(node.length()).matches(INCARNATION_SUFFIX);
   }
 
   private boolean isIdle(Path journal) {

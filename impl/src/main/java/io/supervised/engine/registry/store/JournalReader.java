@@ -48,6 +48,11 @@ final class JournalReader implements Closeable {
     }
   }
 
+  /** The length of the file when it was opened. */
+  long size() {
+    return size;
+  }
+
   /** The number of the format, if a later version has written the file. The number has no checksum, so it must be plausible. */
   OptionalInt laterFormat() throws IOException {
     int stated = statedFormat();

@@ -1,6 +1,7 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.store.JournalFormat.Header;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.io.IOException;
@@ -8,22 +9,28 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the journals that a starting node finds, including those of running nodes, and removes obsolete files. Only {@link #problems} is thread-safe. */
+/** Reads the journals that a starting node finds, including those of running nodes, and removes obsolete files. Only {@link #problems} and {@link #keptEntries} are thread-safe. */
 final class PreviousJournals {
 
   private final JournalDirectory directory;
   private final JournalNames names;
   private final List<Path> read = new ArrayList<>();
   private final Map<Path, Problem> damaged = new ConcurrentHashMap<>();
+  private final Map<Path, Long> kept = new HashMap<>();
+  private volatile @Nullable LoadedEntries keptEntries;
 
   PreviousJournals(JournalDirectory directory, JournalNames names) {
     this.directory = directory;
@@ -33,22 +40,56 @@ final class PreviousJournals {
   /**
    * Reads all journals, including the intact records of damaged ones.
    *
+   * @param snapshot copies the entries that have been read so far
    * @throws io.supervised.StartupException if one was written by a newer version, or for another number of segments
    */
-  void read(BiConsumer<String, byte[]> action) throws IOException {
+  void read(BiConsumer<String, byte[]> action, Supplier<LoadedEntries> snapshot)
+      throws IOException {
     Set<Path> seen = new HashSet<>();
-    boolean replaced;
-    do {
-      replaced = false;
-      for (Path journal : list(file -> JournalNames.isJournal(file) && seen.add(file))) {
-        try (JournalReader reader = JournalReader.open(journal)) {
-          readOne(journal, reader, action);
-        } catch (
-            NoSuchFileException compacted) { // by a running node: its next journal has the entries
-          replaced = true;
+    Map<Path, Long> own = new HashMap<>();
+    boolean complete = readAll(list(file -> isWorthKeeping(file) && seen.add(file)), action, own);
+    if (complete && !own.isEmpty() && damaged.isEmpty()) {
+      kept.putAll(own);
+      keptEntries = snapshot.get();
+    }
+    do { // the successor of a compacted journal has its entries
+      complete = readAll(
+          list(file -> JournalNames.isJournal(file) && seen.add(file)), action, new HashMap<>());
+    } while (!complete);
+  }
+
+  private boolean isWorthKeeping(Path file) {
+    return JournalNames.isJournal(file)
+        && names.isOwn(file)
+        && file.toFile().length() >= KeptJournals.MIN_BYTES;
+  }
+
+  /** Collects the sizes of this cluster's journals. Returns false if a running node has compacted one of them meanwhile. */
+  private boolean readAll(
+      List<Path> journals, BiConsumer<String, byte[]> action, Map<Path, Long> sizes)
+      throws IOException {
+    boolean complete = true;
+    for (Path journal : journals) {
+      try (JournalReader reader = JournalReader.open(journal)) {
+        readOne(journal, reader, action);
+        if (read.contains(journal)) {
+          sizes.put(journal, reader.size());
         }
+      } catch (NoSuchFileException compacted) {
+        complete = false;
       }
-    } while (replaced);
+    }
+    return complete;
+  }
+
+  /** The journals that this node can keep instead of rewriting their entries. */
+  KeptJournals keepable() {
+    return new KeptJournals(directory, Map.copyOf(kept));
+  }
+
+  /** The entries of the {@link #keepable} journals; empty if there are none, and after {@link #drop}. */
+  Optional<LoadedEntries> keptEntries() {
+    return Optional.ofNullable(keptEntries);
   }
 
   private List<Path> list(Predicate<Path> filter) throws IOException {
@@ -86,10 +127,13 @@ final class PreviousJournals {
     }
   }
 
-  /** Removes the journals of stopped nodes, whose entries are in a new snapshot now, and renames damaged ones. Never fails. */
-  void drop() {
-    read.stream().filter(names::isAbandoned).forEach(this::remove);
-    read.clear();
+  /** Removes the journals of stopped nodes, whose entries are in a new snapshot or in the given journals now, and renames damaged ones. Never fails. */
+  void drop(KeptJournals except) {
+    keptEntries = null;
+    read.stream()
+        .filter(file -> !except.sizes().containsKey(file) && names.isAbandoned(file))
+        .forEach(this::remove);
+    read.retainAll(except.sizes().keySet());
   }
 
   /** Removes the snapshots that a crash or a failure has left incomplete. */

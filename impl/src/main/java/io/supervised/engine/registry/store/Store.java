@@ -7,8 +7,8 @@ import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
-import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.DatabaseLocation.TableBackend;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.nio.file.Path;
@@ -39,6 +39,7 @@ public final class Store {
   private final FailurePolicy policy;
   private final Clock clock;
   private volatile String node = "";
+  private volatile ToIntFunction<String> segmentOfKey = key -> 0;
   private volatile HeapEvictor eviction;
   private volatile StoreLocation.@Nullable Opened opened;
   private volatile Optional<EntryArchive> archive = Optional.empty();
@@ -108,6 +109,7 @@ public final class Store {
    * @throws StartupException if the store is not writable
    */
   public void open(String node, ToIntFunction<String> segmentOfKey) {
+    this.segmentOfKey = segmentOfKey;
     if (location instanceof DatabaseLocation database) {
       database.indexBy(segmentOfKey);
     }
@@ -136,10 +138,10 @@ public final class Store {
    * @param observer receives each entry as it is read, including those that a newer one supersedes
    * @throws StartupException if the store has unreadable data that must not be lost
    */
-  public SpillMap load(BiConsumer<String, byte[]> observer) {
+  public LoadedEntries load(BiConsumer<String, byte[]> observer) {
     return requireNonNull(opened, "not open")
         .loader()
-        .apply(observer.andThen((key, entry) -> progress.incrementAndGet()));
+        .load(segmentOfKey, observer.andThen((key, entry) -> progress.incrementAndGet()));
   }
 
   /** The last round in which one of the entries that {@link #load} omits was written; 0 if there is none. */
@@ -202,7 +204,7 @@ public final class Store {
   }
 
   /**
-   * Writes all entries that the store lacks, and removes the journals of previous incarnations.
+   * Writes all entries that the store lacks, and removes the journals that are obsolete afterwards.
    *
    * @throws StartupException if the store cannot be written
    */
@@ -233,10 +235,10 @@ public final class Store {
 
   /** As {@link #load}, for selected keys of a {@linkplain #isShared shared} store that is in use. Blocks. */
   public Map<String, byte[]> read(Predicate<String> keys) throws Exception {
-    Map<String, byte[]> entries = new SpillMap(eviction.file(), StoreLocation.RESIDENT_BYTES);
+    LoadedEntries entries = new LoadedEntries(eviction.file(), key -> 0);
     table().orElseThrow().reload((key, entry) -> {
       if (keys.test(key)) {
-        entries.put(key, entry);
+        entries.add(key, entry);
       }
     });
     return entries;
@@ -334,6 +336,11 @@ public final class Store {
   @FunctionalInterface
   public interface Entries {
     void forEach(BiConsumer<String, byte[]> action);
+
+    /** As {@link #forEach}, but may omit the entries that were loaded. */
+    default void forEachNotIn(LoadedEntries loaded, BiConsumer<String, byte[]> action) {
+      forEach(action);
+    }
 
     /** The entry that {@link #forEach} would pass now; null if there is none, or that is not known. */
     default byte @Nullable [] peek(String key) {

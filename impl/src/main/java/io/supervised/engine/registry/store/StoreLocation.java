@@ -1,27 +1,28 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.StartupException;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
-import io.supervised.engine.registry.spill.SpillMap;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** A location that stores entries: a directory or a database. */
 interface StoreLocation {
 
-  /** How many bytes of the entries read stay in the heap; the rest goes to the spill file. */
-  int RESIDENT_BYTES = 256 << 10;
+  /** Reads the newest entry of each key that the data grid must hold. */
+  @FunctionalInterface
+  interface Loader {
 
-  /**
-   * An open location.
-   *
-   * @param loader reads the newest entry of each key that the data grid must hold, and passes every entry that it reads to its argument
-   */
-  record Opened(Function<BiConsumer<String, byte[]>, SpillMap> loader, StoreBackend backend) {
+    /** Passes every entry that it reads to the observer. */
+    LoadedEntries load(ToIntFunction<String> segmentOfKey, BiConsumer<String, byte[]> observer);
+  }
 
-    SpillMap entries() {
-      return loader.apply((key, entry) -> {});
+  /** An open location. */
+  record Opened(Loader loader, StoreBackend backend) {
+
+    LoadedEntries entries() {
+      return loader.load(key -> 0, (key, entry) -> {});
     }
   }
 

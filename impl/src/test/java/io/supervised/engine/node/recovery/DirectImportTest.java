@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterHosts;
 import io.supervised.engine.core.ClusterSettings;
@@ -22,6 +23,8 @@ import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.replica.CatchUpGuard;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaContext;
+import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.spill.SpillMap;
 import java.nio.file.Path;
@@ -32,8 +35,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +51,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three starting nodes with a simulated data grid, of which only the first has a store with entries. */
+/** Three starting nodes with a simulated data grid. */
 class DirectImportTest {
 
   private static final Address ADDRESS = new Address("here", 1);
@@ -63,17 +68,21 @@ class DirectImportTest {
   /** Runs before the third node receives a batch, and decides whether it does. */
   private volatile BooleanSupplier reachesThird = () -> true;
 
+  /** Runs just before the third node adopts its entries. */
+  private volatile Runnable beforeThirdAdopts = () -> {};
+
   private final SpillFile spill;
 
   DirectImportTest(@TempDir Path directory) {
     spill = new SpillFile(directory);
-    byte[] entry = EntryCodec.of(TestEntries.started(1, 1));
+    byte[] entry = EntryCodec.of(TestEntries.passivated(1, PendingWork.NEVER));
     IntStream.range(0, 2_100).forEach(number -> stored.put("cart-" + number, entry));
   }
 
   @AfterEach
   void close() {
-    List.of(sender, second, third).forEach(node -> node.guard.close());
+    sender.guard.close();
+    nodes.values().forEach(node -> node.guard.close());
     spill.close();
   }
 
@@ -111,18 +120,55 @@ class DirectImportTest {
     assertThat(third.replica).isNotEmpty().containsOnlyKeys(second.replica.keySet());
   }
 
+  @Test
+  void entries_that_all_nodes_have_stored_are_not_sent() throws Exception {
+    Map<String, byte[]> newer = new HashMap<>(stored);
+    newer.put("cart-7", EntryCodec.of(TestEntries.passivated(2, PendingWork.NEVER)));
+    newer.put("added", stored.get("cart-7"));
+
+    importAll(Map.of(sender, stored, second, newer, third, stored));
+
+    assertThat(nodes.values()).allSatisfy(node -> {
+      assertThat(node.replica).containsExactlyInAnyOrderEntriesOf(newer);
+      assertThat(node.adopted).isGreaterThan(stored.size() - 10);
+    });
+    assertThat(gridWrites).hasValueLessThan(20);
+  }
+
+  @Test
+  void a_node_that_joins_during_an_adoption_receives_all_entries() throws Exception {
+    List<Node> joined = new CopyOnWriteArrayList<>();
+    beforeThirdAdopts = () -> {
+      await().atMost(SOON).until(() -> sender.adopted > 0 && second.adopted > 0);
+      joined.add(new Node(4));
+      topology.incrementAndGet();
+    };
+
+    importAll(Map.of(sender, stored, second, stored, third, stored));
+
+    assertThat(joined)
+        .singleElement()
+        .satisfies(node -> assertThat(node.replica).containsOnlyKeys(stored.keySet()));
+  }
+
+  private static void importAll(Map<Node, Map<String, byte[]>> stores) throws Exception {
+    List<FutureTask<?>> imports = new ArrayList<>();
+    stores.forEach((node, entries) -> imports.add(node.startImport(entries)));
+    for (FutureTask<?> task : imports) {
+      task.get(SOON.toSeconds(), TimeUnit.SECONDS);
+    }
+  }
+
   private static final class Crash extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** The sender holds the turn from the beginning, so that the others wait for its batches. */
+  /** Only the sender has stored entries. It holds the turn from the beginning, so that the others wait for its batches. */
   private void importTogether() throws Exception {
     assertThat(sender.turns.acquireWhile(() -> true)).isTrue();
     List<FutureTask<?>> others = new ArrayList<>();
     for (Node node : List.of(second, third)) {
-      FutureTask<?> task = new FutureTask<>(() -> node.importFrom(Map.of()));
-      others.add(task);
-      new Thread(task).start();
+      others.add(node.startImport(Map.of()));
       await().atMost(SOON).until(() -> node.hasAsked);
     }
     try {
@@ -140,6 +186,7 @@ class DirectImportTest {
     final CatchUpGuard guard;
     final ImportTurns turns;
     volatile boolean hasAsked;
+    volatile int adopted;
 
     Node(int number) {
       id = new UUID(0, number);
@@ -174,9 +221,15 @@ class DirectImportTest {
       nodes.put(id, this);
     }
 
+    FutureTask<?> startImport(Map<String, byte[]> entries) {
+      FutureTask<?> task = new FutureTask<>(() -> importFrom(entries));
+      new Thread(task).start();
+      return task;
+    }
+
     Map<String, byte[]> importFrom(Map<String, byte[]> entries) throws InterruptedException {
-      SpillMap loaded = new SpillMap(spill, 0);
-      loaded.putAll(entries);
+      LoadedEntries loaded = new LoadedEntries(spill, key -> 0);
+      entries.forEach(loaded::add);
       return new StoreImport(id.toString(), SOON, turns, nodes::size)
           .fromDirectory(loaded, this, true, (key, entry) -> {});
     }
@@ -185,7 +238,10 @@ class DirectImportTest {
       hasAsked |= frame[0] > 0; // a request, not a reply
       Node receiver = nodes.get(to);
       boolean arrives = receiver != null
-          && (frame.length < LARGE_FRAME || !to.equals(third.id) || reachesThird.getAsBoolean());
+          && (frame.length < LARGE_FRAME
+              || frame[0] == 0
+              || !to.equals(third.id)
+              || reachesThird.getAsBoolean());
       if (arrives) {
         receiver.guard.receive(id, frame, 0, frame.length);
       }
@@ -199,9 +255,27 @@ class DirectImportTest {
     }
 
     @Override
+    public List<SpillMap> adoptLocal(LoadedEntries entries) {
+      if (id.equals(third.id)) {
+        beforeThirdAdopts.run();
+      }
+      SpillMap moved = entries
+          .moveInto(0, new HeapEvictor(spill).initialSegment(0).entries())
+          .orElseThrow();
+      moved.forEach(this::keepNewer);
+      adopted = moved.size();
+      return List.of(moved);
+    }
+
+    private void keepNewer(String key, byte[] entry) {
+      replica.merge(
+          key, entry, (present, next) -> EntryCodec.isNewer(next, present) ? next : present);
+    }
+
+    @Override
     public Set<String> writeBatch(Map<String, byte[]> entries) {
       gridWrites.addAndGet(entries.size());
-      nodes.values().forEach(node -> node.replica.putAll(entries));
+      nodes.values().forEach(node -> entries.forEach(node::keepNewer));
       return entries.keySet();
     }
 
@@ -218,7 +292,8 @@ class DirectImportTest {
     @Override
     public CompletionStage<Optional<byte[]>> replace(
         String key, byte @Nullable [] expected, byte[] next) {
-      throw new UnsupportedOperationException();
+      var unused = writeBatch(Map.of(key, next));
+      return CompletableFuture.completedStage(Optional.empty());
     }
 
     @Override

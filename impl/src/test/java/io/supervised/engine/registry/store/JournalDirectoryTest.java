@@ -1,20 +1,26 @@
 package io.supervised.engine.registry.store;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
+import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TestFrames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entries that nodes write to a directory are available to nodes that start later. */
 class JournalDirectoryTest {
@@ -50,6 +56,97 @@ class JournalDirectoryTest {
     List<Path> before = journals();
     runIncarnation("a", Map.of("one", OLD, "two", OLD));
     assertThat(journals()).hasSize(2).doesNotContain(before.get(0)).contains(before.get(1));
+  }
+
+  @Test
+  void a_start_appends_only_what_a_large_journal_lacks() throws Exception {
+    Map<String, byte[]> entries = runLargeIncarnation();
+    Path large = journals().get(0);
+
+    for (int restart = 1; restart <= 3; restart++) {
+      entries.put("state-" + restart, TestEntries.state(2, 1, new byte[10]));
+      entries.put("added-" + restart, NEW);
+      runIncarnation("a", entries);
+
+      assertThat(journals()).hasSize(2).startsWith(large);
+      assertThat(Files.size(journals().get(1))).isLessThan(2_000);
+      assertThat(new HashMap<>(opened("a"))).containsExactlyInAnyOrderEntriesOf(entries);
+    }
+  }
+
+  @Test
+  void a_node_does_not_rely_on_the_large_journal_of_another_node() throws Exception {
+    Map<String, byte[]> entries = runLargeIncarnation();
+    Path foreign = journals().get(0);
+
+    runIncarnation("b", entries);
+    Files.delete(foreign);
+
+    assertThat(opened("b")).containsOnlyKeys(entries.keySet());
+  }
+
+  @Test
+  void a_large_journal_that_is_damaged_is_rewritten() throws Exception {
+    Map<String, byte[]> entries = runLargeIncarnation();
+    Path large = journals().get(0);
+    byte[] bytes = Files.readAllBytes(large);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(large, bytes);
+
+    runIncarnation("a", entries);
+
+    assertThat(journals()).hasSize(1).doesNotContain(large);
+    assertThat(opened("a")).containsOnlyKeys(entries.keySet());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_kept_journal_that_is_deleted_is_rewritten(boolean afterTheStart) throws Exception {
+    Map<String, byte[]> entries = runLargeIncarnation();
+    Path large = journals().get(0);
+    Store store = store("shop", 64);
+    store.open("a");
+    try {
+      if (!afterTheStart) {
+        Files.delete(large);
+      }
+      store.startAndCatchUp(entries::forEach);
+      Files.deleteIfExists(large);
+
+      await().atMost(SOON).until(() -> opened("b").size() == entries.size());
+    } finally {
+      store.close();
+    }
+  }
+
+  @Test
+  void a_compaction_replaces_the_kept_journal() throws Exception {
+    Map<String, byte[]> entries = runLargeIncarnation();
+    Path large = journals().get(0);
+    Store store = store("shop", 64);
+    store.open("a");
+    try {
+      store.startAndCatchUp(entries::forEach);
+      for (int sequence = 1; sequence <= 16; sequence++) {
+        store
+            .write("busy", TestEntries.state(1, sequence, new byte[1 << 20]))
+            .toCompletableFuture()
+            .get();
+      }
+      await().atMost(SOON).until(() -> Files.notExists(large));
+    } finally {
+      store.close();
+    }
+    assertThat(opened("a").keySet()).containsAll(entries.keySet()).contains("busy");
+  }
+
+  private Map<String, byte[]> runLargeIncarnation() {
+    Map<String, byte[]> entries = new HashMap<>();
+    for (int number = 0; number < 120; number++) {
+      entries.put("state-" + number, TestEntries.state(1, 1, new byte[10_000]));
+    }
+    runIncarnation("a", entries);
+    return entries;
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
-import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,8 +157,8 @@ class JournalRecoveryTest {
     StoreLocation.Opened opened = new JournalDirectory(
             directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
-    SpillMap entries = opened.entries();
-    return new StoreLocation.Opened(observer -> entries, opened.backend());
+    LoadedEntries entries = opened.entries();
+    return new StoreLocation.Opened((segments, observer) -> entries, opened.backend());
   }
 
   private List<Path> files() throws IOException {

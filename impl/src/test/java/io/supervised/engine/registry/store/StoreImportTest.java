@@ -6,18 +6,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.testing.TestNodes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -26,12 +31,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starting nodes share the import of a store that is large enough for bulk writes. */
 @Tag("nodes")
 class StoreImportTest {
 
   private static final int CHILDREN = 1_200;
+  private static final int STATE_BYTES = 1_000;
 
   @TempDir
   private Path directory;
@@ -58,8 +66,8 @@ class StoreImportTest {
 
       Store first = table(counted);
       Store second = table(counted);
-      start("a", first);
-      ClusterSupervisor added = start("b", second);
+      start("a", nodes.options().with(first));
+      ClusterSupervisor added = start("b", nodes.options().with(second));
 
       assertThat(first.progress()).isEqualTo(2 * CHILDREN);
       assertThat(second.progress()).isZero();
@@ -73,15 +81,7 @@ class StoreImportTest {
   @Test
   void the_entries_of_one_directory_reach_the_journals_of_all_nodes() {
     seed(journal("a"));
-    List<ClusterSupervisor> started = Stream.of("a", "b", "c")
-        .map(name -> CompletableFuture.supplyAsync(
-            () -> start(name, journal(name)), task -> new Thread(task).start()))
-        .toList()
-        .stream()
-        .map(CompletableFuture::join)
-        .toList();
-    await().atMost(SOON).until(() -> TestNodes.areBalanced(started));
-    started.forEach(FaultInjection::crash);
+    startAndCrash(nodes.options());
 
     for (String name : List.of("a", "b", "c")) {
       assertThat(new HashMap<>(journal(name).open("reader")))
@@ -90,13 +90,62 @@ class StoreImportTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restarts_keep_the_journals_and_merge_their_differences(boolean partitioned)
+      throws IOException {
+    ClusterOptions options = partitioned
+        ? nodes.options().partitioned(new ReplicaOptions(1, Optional.empty()))
+        : nodes.options();
+    seed(journal("a"), "a", CHILDREN - 20);
+    seed(journal("b"), "b", CHILDREN - 10);
+    seed(journal("c"), "c", CHILDREN);
+    List<Path> seeded = journals();
+
+    for (int restart = 0; restart < 2; restart++) {
+      startAndCrash(options);
+
+      assertThat(journals()).containsAll(seeded);
+    }
+    if (!partitioned) { // otherwise, segments move as the nodes join
+      assertThat(journals())
+          .filteredOn(journal -> !seeded.contains(journal))
+          .allSatisfy(
+              journal -> assertThat(Files.size(journal)).isLessThan(CHILDREN * STATE_BYTES / 4));
+      assertThat(new HashMap<>(journal("a").open("reader"))).containsAllEntriesOf(entries);
+    }
+  }
+
+  private List<Path> journals() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.filter(JournalNames::isJournal).toList();
+    }
+  }
+
+  private void startAndCrash(ClusterOptions options) {
+    List<ClusterSupervisor> started = Stream.of("a", "b", "c")
+        .map(name -> CompletableFuture.supplyAsync(
+            () -> start(name, options.with(journal(name))), task -> new Thread(task).start()))
+        .toList()
+        .stream()
+        .map(CompletableFuture::join)
+        .toList();
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(started));
+    started.forEach(node -> assertThat(node.countPassivatedChildren()).isEqualTo(CHILDREN));
+    started.forEach(FaultInjection::crash);
+  }
+
   private void seed(Store store) {
-    for (int number = 0; number < CHILDREN; number++) {
+    seed(store, "seeder", CHILDREN);
+  }
+
+  private void seed(Store store, String node, int children) {
+    for (int number = 0; number < children; number++) {
       entries.put("cart-" + number, EntryCodec.of(TestEntries.passivated(1, PendingWork.NEVER)));
       entries.put(
-          RegistryKey.stateOf("cart-" + number), EntryCodec.of(TestEntries.savedState(1, 1)));
+          RegistryKey.stateOf("cart-" + number), TestEntries.state(1, 1, new byte[STATE_BYTES]));
     }
-    store.open("seeder");
+    store.open(node);
     store.startAndCatchUp(entries::forEach);
     store.close();
   }
@@ -115,7 +164,7 @@ class StoreImportTest {
         Clock.systemUTC());
   }
 
-  private ClusterSupervisor start(String name, Store store) {
-    return nodes.start(nodes.configuration().in(nodes.options().with(store)).named(name));
+  private ClusterSupervisor start(String name, ClusterOptions options) {
+    return nodes.start(nodes.configuration().in(options).named(name));
   }
 }
