@@ -29,6 +29,7 @@ import org.infinispan.CacheStream;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.context.Flag;
+import org.infinispan.distribution.DistributionInfo;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.remoting.transport.Address;
 import org.jspecify.annotations.Nullable;
@@ -202,7 +203,10 @@ public final class CacheMap implements ReplicatedMap {
 
   @Override
   public boolean addLocal(String key, byte[] entry) {
-    return evicts() && evicting.orElseThrow().add(topology().getSegment(key), key, entry);
+    DistributionInfo owners = topology().getDistribution(key);
+    return owners.isWriteOwner()
+        ? evicts() && evicting.orElseThrow().add(owners.segmentId(), key, entry)
+        : cache.getCacheManager().getMembers().containsAll(owners.writeOwners());
   }
 
   @Override

@@ -126,7 +126,8 @@ public interface ReplicatedMap {
 
   /**
    * Adds an entry that is not {@linkplain RegistryKey#isInternal internal} to this node's own copy, without notifying the store or the observers.
-   * Returns whether the copy has exactly this entry afterwards.
+   * Returns whether the copy has exactly this entry afterwards. A node that does not own the key adds nothing, and returns whether it
+   * reaches all owners.
    */
   default boolean addLocal(String key, byte[] entry) {
     return false;

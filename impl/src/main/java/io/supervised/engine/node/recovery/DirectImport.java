@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Adds stored entries straight to the replicas of nodes that start together, which costs a fraction of a write through the data grid. A node
@@ -63,9 +64,9 @@ final class DirectImport {
     return apply(batch) && turns.distribute(batch) ? Outcome.CONFIRMED : Outcome.UNCONFIRMED;
   }
 
-  /** Stops accepting batches, and returns the last one of each sender, which may have died before all members had it. */
-  Collection<Map<String, byte[]>> finish() throws InterruptedException {
-    turns.beginSaving();
+  /** Stops accepting batches, and returns the last one of each sender, which may have died before all members had it. See {@link ImportTurns#beginSaving}. */
+  Collection<Map<String, byte[]>> finish(BooleanSupplier patient) throws InterruptedException {
+    turns.beginSaving(patient);
     passing.join();
     return lastReceived.values();
   }

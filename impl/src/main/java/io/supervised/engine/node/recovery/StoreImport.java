@@ -76,7 +76,7 @@ final class StoreImport {
   /**
    * Returns the states without which the cluster has continued.
    *
-   * @param replicated whether all nodes have the same entries, so that they take turns
+   * @param replicated whether all nodes hold all entries; otherwise, each node has some that no other one sends
    * @param imported receives each entry once the data grid has it, or a newer one, except for those that all members have stored; on any thread
    */
   Map<String, byte[]> fromDirectory(
@@ -101,7 +101,7 @@ final class StoreImport {
     EntryRestorer restorer = new EntryRestorer(map);
     EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
-      if (isLarge() && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
+      if (isLarge() && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
         awaitLoadingNodes(map);
         hasTurn = turns.acquireWhile(() ->
             batch.keySet().stream().filter(key -> map.getLocal(key) == null).count()
@@ -114,7 +114,8 @@ final class StoreImport {
       restore(compared.different(), restorer);
       batch.forEach(imported);
     });
-    for (Map<String, byte[]> batch : direct.finish()) {
+    BooleanSupplier patient = isLarge() && !replicated ? patience() : () -> false;
+    for (Map<String, byte[]> batch : direct.finish(patient)) {
       repair(batch, map);
     }
     return restorer.discarded();

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ImportTurns {
 
   private static final long POLL_MILLIS = 50;
+  private static final Set<Phase> ACCEPTING = Set.of(Phase.READING, Phase.RECEIVING);
 
   /** The names are wire format. */
   enum Phase {
@@ -31,6 +33,8 @@ public final class ImportTurns {
     READING,
     /** It has the turn to write in bulk, or claims it. */
     WRITING,
+    /** It has no more entries to write, and still accepts those of others. */
+    RECEIVING,
     /** It writes the data grid's entries to its own store. */
     SAVING,
     /** It has imported a directory. */
@@ -152,16 +156,16 @@ public final class ImportTurns {
 
   /** Whether every other member has yet to save the data grid's entries, and so accepts {@link #distribute}. */
   public boolean othersSaveLater() {
-    if (!allOthersRead()) {
+    if (!allOthersAccept()) {
       ask();
     }
-    return allOthersRead();
+    return allOthersAccept();
   }
 
-  private boolean allOthersRead() {
+  private boolean allOthersAccept() {
     return withoutSelf(members.get()).stream()
-        .allMatch(
-            member -> others.containsKey(member) && others.get(member).phase() == Phase.READING);
+        .allMatch(member ->
+            others.containsKey(member) && ACCEPTING.contains(others.get(member).phase()));
   }
 
   /** Sends a batch to the other members of its view, and returns whether all of them have applied it. */
@@ -176,10 +180,14 @@ public final class ImportTurns {
     return confirmed;
   }
 
-  /** Gives up the turn, waits for the end of another's, and from then on refuses batches, which bypass this node's store. */
-  public void beginSaving() throws InterruptedException {
-    enter(Phase.READING);
-    askWhile(() -> anyIn(Phase.WRITING));
+  /**
+   * Gives up the turn, waits for the end of another's, and from then on refuses batches, which bypass this node's store.
+   *
+   * @param patient whether to wait also for members that may still claim a turn
+   */
+  public void beginSaving(BooleanSupplier patient) throws InterruptedException {
+    enter(Phase.RECEIVING);
+    askWhile(() -> anyIn(Phase.WRITING) || (anyIn(Phase.READING) && patient.getAsBoolean()));
     synchronized (this) {
       receiver = null;
     }
@@ -189,7 +197,8 @@ public final class ImportTurns {
   /** Whether another member is still importing. */
   public boolean isAnyImporting() {
     ask();
-    return anyIn(Phase.READING) || anyIn(Phase.WRITING) || anyIn(Phase.SAVING);
+    return Stream.of(Phase.READING, Phase.WRITING, Phase.RECEIVING, Phase.SAVING)
+        .anyMatch(this::anyIn);
   }
 
   private void ask() {

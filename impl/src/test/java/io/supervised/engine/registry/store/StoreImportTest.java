@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ class StoreImportTest {
   @Test
   void the_entries_of_one_directory_reach_the_journals_of_all_nodes() {
     seed(journal("a"));
-    startAndCrash(nodes.options());
+    startAndCrash(nodes.options(), CHILDREN);
 
     for (String name : List.of("a", "b", "c")) {
       assertThat(new HashMap<>(journal(name).open("reader")))
@@ -103,7 +104,7 @@ class StoreImportTest {
     List<Path> seeded = journals();
 
     for (int restart = 0; restart < 2; restart++) {
-      startAndCrash(options);
+      startAndCrash(options, CHILDREN);
 
       assertThat(journals()).containsAll(seeded);
     }
@@ -116,13 +117,44 @@ class StoreImportTest {
     }
   }
 
+  @Test
+  void a_partitioned_registry_gets_the_newest_entries_of_all_directories() {
+    List<String> names = List.of("a", "b", "c");
+    for (int node = 0; node < names.size(); node++) {
+      Map<String, byte[]> own = new HashMap<>();
+      for (int number = 0; number < 2 * CHILDREN; number++) {
+        if (number % names.size()
+            != node) { // two nodes have each child, and a few in different versions
+          int grant = number % 500 == 0 ? 1 + node : 1;
+          own.put(
+              "cart-" + number, EntryCodec.of(TestEntries.passivated(grant, PendingWork.NEVER)));
+          own.put(RegistryKey.stateOf("cart-" + number), TestEntries.state(grant, 1, new byte[1]));
+        }
+      }
+      entries.putAll(own);
+      write(journal(names.get(node)), names.get(node), own);
+    }
+
+    startAndCrash(
+        nodes.options().partitioned(new ReplicaOptions(2, Optional.empty())), 2 * CHILDREN);
+
+    List<Map<String, byte[]>> saved =
+        names.stream().map(name -> journal(name).open("reader")).toList();
+    assertThat(entries)
+        .allSatisfy((key, entry) -> assertThat(saved.stream()
+                .filter(disk -> Arrays.equals(disk.get(key), entry))
+                .count())
+            .as(key)
+            .isGreaterThanOrEqualTo(2));
+  }
+
   private List<Path> journals() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(JournalNames::isJournal).toList();
     }
   }
 
-  private void startAndCrash(ClusterOptions options) {
+  private void startAndCrash(ClusterOptions options, int children) {
     List<ClusterSupervisor> started = Stream.of("a", "b", "c")
         .map(name -> CompletableFuture.supplyAsync(
             () -> start(name, options.with(journal(name))), task -> new Thread(task).start()))
@@ -131,7 +163,7 @@ class StoreImportTest {
         .map(CompletableFuture::join)
         .toList();
     await().atMost(SOON).until(() -> TestNodes.areBalanced(started));
-    started.forEach(node -> assertThat(node.countPassivatedChildren()).isEqualTo(CHILDREN));
+    started.forEach(node -> assertThat(node.countPassivatedChildren()).isEqualTo(children));
     started.forEach(FaultInjection::crash);
   }
 
@@ -145,8 +177,12 @@ class StoreImportTest {
       entries.put(
           RegistryKey.stateOf("cart-" + number), TestEntries.state(1, 1, new byte[STATE_BYTES]));
     }
+    write(store, node, entries);
+  }
+
+  private static void write(Store store, String node, Map<String, byte[]> stored) {
     store.open(node);
-    store.startAndCatchUp(entries::forEach);
+    store.startAndCatchUp(stored::forEach);
     store.close();
   }
 
