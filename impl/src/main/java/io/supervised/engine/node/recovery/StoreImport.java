@@ -39,6 +39,7 @@ final class StoreImport {
   /** How many times its own duration a node waits for the imports of others. */
   private static final int WAIT_FACTOR = 3;
 
+  /** A node with a fast disk must still allow for the start of the others. */
   private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final String node;

@@ -34,6 +34,7 @@ public final class StoreComparison {
    * @param digests empty unless they were asked for
    * @param view the view in which the node has adopted its entries
    */
+  @SuppressWarnings("ArrayRecordComponent") // never compared or changed
   record Offer(Stage stage, byte[] digests, GridView view) {
 
     static final WireCodec<Offer> CODEC = new WireCodec<>(

@@ -61,6 +61,7 @@ final class PreviousJournals {
   private boolean isWorthKeeping(Path file) {
     return JournalNames.isJournal(file)
         && names.isOwn(file)
+        && Files.isWritable(file) // or it could not be synced
         && file.toFile().length() >= KeptJournals.MIN_BYTES;
   }
 
