@@ -106,7 +106,7 @@ final class JournalBackend implements StoreBackend {
     try {
       appended.setSnapshotRunning(true);
       BiConsumer<String, byte[]> copy = (key, entry) -> {
-        if (EntryCodec.isNewer(entry, stored.map(loaded -> loaded.get(key)).orElse(null))) {
+        if (EntryCodec.isNewer(entry, stored.isPresent() ? stored.get().get(key) : null)) {
           copy(key, entry, next);
         }
         appended.seen(key, entry);
