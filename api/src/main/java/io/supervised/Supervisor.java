@@ -149,8 +149,7 @@ public interface Supervisor {
    * committed or rolled back with the running call. It survives failover and restart, and takes
    * effect once the child's outbox is empty. Until then the child runs only its {@link Undeliverable}
    * methods. Calls and messages wait for the termination, or fail with {@link NoSuchChildException}
-   * while a delivery of the child is failing. Below format level 3, a child's own termination takes
-   * effect at once.
+   * while a delivery of the child is failing.
    *
    * @param name the child's name
    * @return false if the child did not exist

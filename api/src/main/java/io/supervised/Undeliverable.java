@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
  *
  * <p>The method runs only if the message was certainly not applied. After an attempt whose outcome is unknown, for example because of a
  * timeout or a failover, that requires a later exception from the receiver's {@link Receive} method. Any other failure parks such a
- * message. A message is also parked if no method accepts it, or while the cluster is below format level 3.
+ * message. A message is also parked if no method accepts it.
  *
  * <p>If the outbox is full for a receiver whose deliveries fail, {@link ChildContext#sendReliably} passes further messages to this method
  * after the commit, with an {@link OutboxFullException} as the cause.

@@ -9,11 +9,14 @@ import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.DeliveryPolicy;
 import io.supervised.Durability;
+import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Reminder;
+import io.supervised.SupervisedEntity;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -21,6 +24,7 @@ import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.registry.store.FailurePolicy;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
@@ -51,7 +55,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 /**
- * The application whose data is in {@code src/test/resources/released}. A release writes that data by running {@link #populate}.
+ * The application whose data is in {@code src/test/resources/released}. A release writes that data by running {@link ReleasedDataWriter}.
  * The names and fields of the nested classes are part of the data, and must not change.
  */
 final class ReleasedBank implements AutoCloseable {
@@ -67,6 +71,13 @@ final class ReleasedBank implements AutoCloseable {
 
   /** Enough for release 95a146de to write the whole state with Java serialization. */
   static final int POSTINGS = 20_000;
+
+  /** All are passivated when the data is written, and the second has a reminder. */
+  static final List<String> CARDS = List.of("untouched", "reminded/ü\n");
+
+  static final Duration CARD_EXPIRY = Duration.ofDays(30);
+
+  static final FailurePolicy STRICT = new FailurePolicy(true, TestTimeouts.SOON);
 
   record Posting(int number, String text) {}
 
@@ -254,6 +265,43 @@ final class ReleasedBank implements AutoCloseable {
     }
   }
 
+  /** Data of release 95a146de has no entities. */
+  @SupervisedEntity(name = "card")
+  static class Card {
+    private final ChildContext self;
+
+    @Keep
+    private int payments;
+
+    @Keep
+    private List<Notice> notices = new ArrayList<>();
+
+    Card(ChildContext self) {
+      this.self = self;
+    }
+
+    Confirmation pay(@IdempotencyKey String key, Payment payment) {
+      return new Confirmation(++payments, payment.amount());
+    }
+
+    void remind() {
+      self.remind("renewal", Duration.ofHours(2), Notice.of("renewal"));
+    }
+
+    @Receive
+    void on(Notice notice) {
+      notices.add(notice);
+    }
+
+    int payments() {
+      return payments;
+    }
+
+    List<Notice> notices() {
+      return notices;
+    }
+  }
+
   private final TestNodes nodes = new TestNodes("released-bank");
   private volatile Instant now = WRITTEN;
   private ClusterSupervisor node;
@@ -269,14 +317,23 @@ final class ReleasedBank implements AutoCloseable {
         Store.in(directory, options.name(), options.segments(), false, Clock.systemUTC())));
   }
 
-  ClusterSupervisor start(DataSource database) {
-    return start(options -> options.with(
-        Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())));
+  ClusterSupervisor start(DataSource database, FailurePolicy policy) {
+    return start(options ->
+        options.with(Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
+            .with(policy)));
   }
 
   ClusterSupervisor start(UnaryOperator<ClusterOptions> store) {
     OnDemand accounts =
         new OnDemand(Pattern.compile("account-.+"), Optional.of(Duration.ofSeconds(1)), true);
+    EntityType card = new EntityType("card");
+    OnDemand cards = new OnDemand(
+        card.names(),
+        Optional.of(Duration.ofSeconds(1)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.of(card),
+        Optional.of(CARD_EXPIRY));
     node = new ClusterSupervisor(
         nodes
             .configuration()
@@ -286,6 +343,8 @@ final class ReleasedBank implements AutoCloseable {
         List.of(
             bean("account", Account.class, Account::new, false)
                 .withPolicy(BeanPolicy.DEFAULT.withOnDemand(accounts)),
+            bean("card", Card.class, Card::new, false)
+                .withPolicy(BeanPolicy.DEFAULT.withOnDemand(cards)),
             bean("savings", Savings.class, Savings::new, false),
             bean("office", Office.class, Office::new, true),
             bean("archive", Archive.class, self -> new Archive(), true)),
@@ -318,6 +377,10 @@ final class ReleasedBank implements AutoCloseable {
     return node.child(Office.class, "office");
   }
 
+  Entities<Card> cards() {
+    return node.entities(Card.class);
+  }
+
   /** Creates the data that {@link ReleasedDataTest} expects. */
   void populate() {
     node.startChild(ChildSpec.of(Savings.class).named("savings").argument("EUR").build());
@@ -337,7 +400,15 @@ final class ReleasedBank implements AutoCloseable {
     await()
         .atMost(TestTimeouts.SOON)
         .until(() -> office().call(Office::reminders).get(0).parked());
-    await().atMost(TestTimeouts.SOON).until(() -> node.countPassivatedChildren() == 1);
+    for (String id : CARDS) {
+      cards().get(id).pay("key", Payment.number(1));
+    }
+    cards().get(CARDS.get(1)).remind();
+    cards().get("deleted").pay("key", Payment.number(1));
+    cards().delete("deleted");
+    await()
+        .atMost(TestTimeouts.SOON)
+        .until(() -> node.countPassivatedChildren() == 1 + CARDS.size());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.testing.LogCapture;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransportReaderTest {
 
@@ -50,11 +52,18 @@ class TransportReaderTest {
     assertThat(reader.problems()).singleElement().asString().contains("supervised." + key);
   }
 
-  @Test
-  void format_level_1_is_accepted_as_level_2() {
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "2"})
+  void an_obsolete_format_level_is_accepted_as_the_baseline_with_a_warning(String level) {
     values.put("supervised.transport.data-source", "shop");
-    values.put("supervised.cluster.format-level", "1");
-    assertThat(reader.node().ownership().formatLevel()).isEqualTo(2);
+    values.put("supervised.cluster.format-level", level);
+    LogCapture log = new LogCapture();
+    try {
+      assertThat(reader.node().ownership().formatLevel()).isEqualTo(3);
+      assertThat(log.with("SUPV01210")).isNotEmpty();
+    } finally {
+      log.close();
+    }
     assertThat(reader.problems()).isEmpty();
   }
 

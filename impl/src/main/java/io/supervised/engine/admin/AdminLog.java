@@ -85,12 +85,6 @@ public interface AdminLog extends BasicLogger {
   String busy(int requests);
 
   @Message(
-      id = 4200,
-      value =
-          "The state of child '%s' was replaced by a node whose version does not list the changes. Read the state to check it")
-  String changesUnknown(String child);
-
-  @Message(
       id = 4201,
       value =
           "The request does not select the children, so nothing was done. Give exactly one of the parameters child, bean and all=true")

@@ -12,7 +12,6 @@ import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The routes that read and replace one child's state. Both require the token, so both are logged.
@@ -40,13 +39,11 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
     JsonState document =
         StateFile.read(request.body(), request.optional("revision"), maxStateBytes);
     record Changed(boolean done, int changed, List<StateChanges.Change> changes) {}
-    record Unknown(boolean done, String warning) {}
-    return send(child, document, dryRun)
-        .map(changes -> Response.of(new Changed(!dryRun, changes.total(), changes.first())))
-        .orElseGet(() -> Response.of(new Unknown(!dryRun, AdminLog.LOG.changesUnknown(child))));
+    StateChanges changes = send(child, document, dryRun);
+    return Response.of(new Changed(!dryRun, changes.total(), changes.first()));
   }
 
-  private Optional<StateChanges> send(String child, JsonState document, boolean dryRun) {
+  private StateChanges send(String child, JsonState document, boolean dryRun) {
     try {
       return cluster.replaceState(child, document, dryRun);
     } catch (SerializationException refused) {

@@ -82,8 +82,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     this.cluster = cluster;
     this.codec = codec;
     this.outcomes = new CallOutcomes(codec, cluster);
-    this.sessions = new PeerSessions(
-        cluster, to -> new SendQueue(channel, blockingExecutor, to, codec.formats()), clock);
+    this.sessions =
+        new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
     this.leaveNotice = new LeaveNotice(cluster, sessions);
     this.methods = new BeanMethods();
     LocalCallContext local =

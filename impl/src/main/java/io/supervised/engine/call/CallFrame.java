@@ -76,9 +76,6 @@ sealed interface CallFrame {
   /** Reports that a call is deadlocked and must not start. */
   record Deadlocked(CallId call, String cycle) implements CallFrame {}
 
-  /** Ignored. Release 95a146de sends it once per session. */
-  record TakesContext() implements CallFrame {}
-
   /**
    * Events from the sender's event history.
    *

@@ -14,7 +14,6 @@ import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.Request;
 import io.supervised.engine.call.CallFrame.Returned;
 import io.supervised.engine.call.CallFrame.Settled;
-import io.supervised.engine.call.CallFrame.TakesContext;
 import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
@@ -48,7 +47,7 @@ final class FrameCodec {
   private static final int FIRST_REFUSABLE_KIND = 64;
   private static final int PROBE = 64;
   private static final int DEADLOCKED = 65;
-  private static final int TAKES_CONTEXT = 66;
+  // Kind 66 was in use at format level 2, and is never assigned again.
   private static final int REQUEST_WITH_CONTEXT = 67;
   private static final int HISTORY = 68;
 
@@ -130,9 +129,6 @@ final class FrameCodec {
       write(out, CallId.NONE);
       write(out, deadlocked.call());
       out.writeText(deadlocked.cycle());
-    } else if (frame instanceof TakesContext) {
-      out.writeByte(TAKES_CONTEXT);
-      write(out, CallId.NONE);
     } else if (frame instanceof Past history) {
       out.writeByte(HISTORY);
       write(out, CallId.NONE);
@@ -197,10 +193,6 @@ final class FrameCodec {
       case DEADLOCKED -> {
         call(in);
         yield new Deadlocked(call(in), in.readText());
-      }
-      case TAKES_CONTEXT -> {
-        call(in);
-        yield new TakesContext();
       }
       case HISTORY -> {
         call(in);

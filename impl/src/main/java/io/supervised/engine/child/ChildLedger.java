@@ -172,10 +172,6 @@ final class ChildLedger {
         throw LedgerLog.LOG.impossibleReceiver(route.child());
       }
       byte[] payload = values().write(message);
-      // Below that level, the next activation may be of a release that does not track doubts.
-      Attempts.Status status = host.rollout().allows(Ledger.LEVEL)
-          ? Attempts.Status.NOT_APPLIED
-          : Attempts.Status.IN_DOUBT;
       // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
       return ledger -> ledger.with(backlog -> enqueue(
           backlog,
@@ -185,7 +181,7 @@ final class ChildLedger {
               child.now().toEpochMilli(),
               message.getClass().getName(),
               payload,
-              Attempts.startingAt(Attempts.RELEASED, status))));
+              Attempts.startingAt(Attempts.RELEASED, Attempts.Status.NOT_APPLIED))));
     });
   }
 

@@ -41,8 +41,7 @@ final class ChildReceipts {
   Object call(UUID key, Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
     host.deliveries().warnIfKeysExpireEarly(child.bean());
-    StoredOutcomes outcomes = new StoredOutcomes(
-        child.ledger().values(), host.stateCodec(), host.rollout().allows(3));
+    StoredOutcomes outcomes = new StoredOutcomes(child.ledger().values(), host.stateCodec());
     long expiry = now() - child.ledger().rules().keyRetention();
     Optional<Receipt> earlier = archive(ReceiptKind.KEY)
         .find(log(ReceiptKind.KEY), key)

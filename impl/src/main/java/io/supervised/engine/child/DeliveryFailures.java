@@ -5,7 +5,6 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Attempts.Status;
 import io.supervised.engine.child.ledger.DeliveryRules;
-import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
@@ -39,7 +38,7 @@ final class DeliveryFailures {
     Attempts before = message.attempts();
     if (cause instanceof OutcomeUnknownException) {
       before = before.with(Status.IN_DOUBT);
-    } else if (before.status() == Status.IN_DOUBT && host.rollout().allows(Ledger.LEVEL)) {
+    } else if (before.status() == Status.IN_DOUBT) {
       if (cause instanceof NoSuchChildException && host.deliveries().wasAppliedBeforeEnd(message)) {
         return Optional.empty();
       } else if (DeliveryRules.isRejection(cause) && begun >= unsettledUntil) {
@@ -83,7 +82,7 @@ final class DeliveryFailures {
   /** Whether an {@code @Undeliverable} method can take the message. */
   boolean hasHandler(PendingMessage message) {
     Receivers handlers = host.deliveries().undeliverableMethods(child.bean().type());
-    if (handlers.methods().isEmpty() || !host.rollout().allows(Ledger.LEVEL)) {
+    if (handlers.methods().isEmpty()) {
       return false;
     }
     try {

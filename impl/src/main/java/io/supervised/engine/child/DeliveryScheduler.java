@@ -160,7 +160,6 @@ final class DeliveryScheduler {
   /** A state row must hold the whole ledger, because it commits without the data grid. */
   private boolean needsPaging(Ledger ledger) {
     return BacklogPage.isOutdatedFor(ledger.backlog())
-        && host.rollout().allows(Ledger.LEVEL)
         && (ledger.backlog().page() != null || !child.bean().hasTransactionalState());
   }
 

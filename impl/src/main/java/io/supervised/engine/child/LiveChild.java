@@ -166,8 +166,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
    * @return false if it is to be terminated at once instead, as by another caller
    */
   public boolean terminateWithCommit() {
-    return host.rollout().allows(Ledger.LEVEL)
-        && (CallTransactions.isInCallOf(committing)
+    return (CallTransactions.isInCallOf(committing)
             || NodeDeliveries.ledgerOf(this).backlog().outgoing() > 0)
         && ledger().terminate();
   }

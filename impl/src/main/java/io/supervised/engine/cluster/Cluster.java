@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
@@ -208,13 +207,11 @@ public final class Cluster {
    * @param senders runs tasks that may block on another node
    * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
-  public ReplicatedMap startData(
-      ClusterEvents events, FormatGate formats, Scheduler scheduler, Executor senders) {
+  public ReplicatedMap startData(ClusterEvents events, Scheduler scheduler, Executor senders) {
     DirectWrites direct = grid()
         .channel()
         .openFrames(
-            "/states",
-            frames -> new DirectWrites(gridAddress(), frames, formats, scheduler, senders));
+            "/states", frames -> new DirectWrites(gridAddress(), frames, scheduler, senders));
     directWrites = Optional.of(direct);
     try {
       return startCache(events, direct);

@@ -9,7 +9,7 @@
  *       ProvidedGrid}. {@code OwnCacheManager} configures the cache.
  *   <li>{@code CacheMap} implements the registry's {@code ReplicatedMap}, {@code DistributedCache} serves the replica protocol, and {@code
  *       WriteThroughStore} passes entries to the store.
- *   <li>{@code PartialWrites}, {@code BatchedWrites} and {@code EntryListener} send serialized lambdas, so their names are wire format.
+ *   <li>{@code BatchedWrites} and {@code EntryListener} send serialized lambdas, so their names are wire format.
  * </ul>
  *
  * <p>The subpackage {@code peer} has the control connections, {@code tls} secures all connections, and {@code arbiter} uses the application's

@@ -35,7 +35,7 @@ interface CodecMessages {
       id = Message.NONE,
       value =
           "Java serialization applies here, because the object is part of an exception or of a class with its own"
-              + " serial form, or because the cluster is below format level 3. Implement Serializable in the class and all its"
+              + " serial form. Implement Serializable in the class and all its"
               + " superclasses, use a record, or move the object out of that class")
   String insideSerialForm();
 
@@ -70,7 +70,7 @@ interface CodecMessages {
       id = 333,
       value =
           "%s cannot be serialized: its object graph, which includes class %s, is more than %d"
-              + " references deep. That is the limit of Java serialization, and of all values below format level 3. Hold the objects in a list or an array instead")
+              + " references deep. That is the limit of Java serialization. Hold the objects in a list or an array instead")
   SerializationException tooDeep(
       @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Pos(3) int limit);
 

@@ -179,8 +179,4 @@ public record StateSerialization(Codec codec) {
   public SerializationException notWritten(Class<?> type, String path, Throwable cause) {
     return MESSAGES.notWritten(type.getTypeName(), path, cause, cause);
   }
-
-  public SerializationException tooDeep(String type, String path, int limit) {
-    return MESSAGES.tooDeep(type, path, limit);
-  }
 }

@@ -148,9 +148,9 @@ public interface EngineLog extends BasicLogger {
   @Message(
       id = 298,
       value =
-          "Node '%s' cannot join: the members %s are at format level 1. First run release 95a146de on all members,"
-              + " without supervised.cluster.format-level=1, then upgrade to this version")
-  StartupException outdatedMembers(String node, List<String> members);
+          "Node '%s' cannot join: the members %s are below format level %d. First run the previous release on all members,"
+              + " without supervised.cluster.format-level, then upgrade to this version")
+  StartupException outdatedMembers(String node, List<String> members, int level);
 
   @Message(
       id = 25,

@@ -82,14 +82,14 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     checkFormatLevel();
   }
 
-  /** A node learns the members' levels from its first epoch. Members below the baseline run no replica rounds, and misread this node's states. */
+  /** A node learns the members' levels from its first epoch. Members below the baseline may misread its frames and states. */
   private void checkFormatLevel() {
     List<String> outdated = otherMembers(loop.state()).stream()
         .filter(member -> FormatLevels.of(member) < FormatGate.BASELINE)
         .map(Member::name)
         .toList();
     if (!outdated.isEmpty()) {
-      throw EngineLog.LOG.outdatedMembers(name, outdated);
+      throw EngineLog.LOG.outdatedMembers(name, outdated, FormatGate.BASELINE);
     }
   }
 

@@ -82,8 +82,7 @@ final class RegistryStartup {
               cluster::localEntries);
           return data;
         });
-    // nodes of release 95a146de write rows without the indexed columns
-    store.migrateWhile(() -> parts.formats.allows(3) && parts.loop.state().leads());
+    store.migrateWhile(() -> parts.loop.state().leads());
     parts.discarded.report(restored.discarded());
     marks = restored.marks();
     if (restored.lastRound() > 0) {
@@ -111,7 +110,7 @@ final class RegistryStartup {
         "receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
       ReplicatedMap data =
-          cluster.startData(events, parts.formats, parts.lifecycle.timer, parts.threads.senders());
+          cluster.startData(events, parts.lifecycle.timer, parts.threads.senders());
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;

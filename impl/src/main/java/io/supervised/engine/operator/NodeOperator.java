@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * The requests that a node executes for the admin endpoint or the problem list of any node. They are sent as calls under the name of a
  * registrar. Signatures and records are wire format. Methods that return a stage never block.
  *
- * <p>Release 95a146de declares {@link #calls}, {@link #problems} and {@link #saveStates} in {@code Registrar}. Both releases answer each
- * other, because a call identifies a method by its signature alone, and one endpoint serves both interfaces.
- *
  * <p>An empty result for a child means that nothing was done because the child is starting, stopping or moving; the sender tries again.
  */
 @ByReference
@@ -40,7 +37,6 @@ public interface NodeOperator {
 
   NodeFacts facts();
 
-  /** Needs format level 3. */
   NodeActivity activity();
 
   /** The last minute of each method; empty, like the history, on a node without an admin endpoint. */
@@ -58,9 +54,6 @@ public interface NodeOperator {
   Optional<JobProgress> runJob(int segment, String child, String method);
 
   Optional<JsonState> readState(int segment, String child);
-
-  /** The request of release 95a146de for {@link #editState}. */
-  Optional<Boolean> replaceState(int segment, String child, JsonState document);
 
   /** Returns once the state is replicated and stored; a dry run only validates and compares it. */
   Optional<StateChanges> editState(int segment, String child, JsonState document, boolean dryRun);

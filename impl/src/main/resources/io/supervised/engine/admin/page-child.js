@@ -108,12 +108,12 @@ async function loadState(name) {
 const CHANGE_COLUMNS = [['Field', row => row.field, 'long'], ['From', row => row.from, 'long'], ['To', row => row.to, 'long']];
 
 /** Lists the changes of a replacement or a dry run, and returns their summary. */
-function showChanges(name, {changed, changes, warning}) {
-  if (changes && name === shown) {
+function showChanges(name, {changed, changes}) {
+  if (name === shown) {
     fill('state-changes', CHANGE_COLUMNS, changes);
     byId('state-changes').hidden = !changed;
   }
-  return warning ?? `Changed values: ${count(changed)}${changed > changes.length ? `, of which ${changes.length} are listed` : ''}.`;
+  return `Changed values: ${count(changed)}${changed > changes.length ? `, of which ${changes.length} are listed` : ''}.`;
 }
 
 byId('state-json').addEventListener('input', () => byId('state-changes').hidden = true);

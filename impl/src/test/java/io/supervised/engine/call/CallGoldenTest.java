@@ -40,7 +40,6 @@ class CallGoldenTest {
             new CallFrame.LeavingNoted(),
             new CallFrame.Probe(TO, 9, List.of("left", "right"), CALL),
             new CallFrame.Deadlocked(CALL, "left -> left"),
-            new CallFrame.TakesContext(),
             new CallFrame.Past(false, true, List.of("event"))),
         Arrays.stream(RefusalReason.values())
             .map(reason -> new CallFrame.Refused(CALL, reason, "70")));

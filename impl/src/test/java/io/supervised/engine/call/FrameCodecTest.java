@@ -7,7 +7,6 @@ import io.supervised.engine.call.CallFrame.Deadlocked;
 import io.supervised.engine.call.CallFrame.Past;
 import io.supervised.engine.call.CallFrame.Probe;
 import io.supervised.engine.call.CallFrame.Refused;
-import io.supervised.engine.call.CallFrame.TakesContext;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.core.NodeId;
 import java.io.IOException;
@@ -63,7 +62,6 @@ class FrameCodecTest {
     for (CallFrame frame : List.of(
         new Probe(HERE, 7, List.of("left", "right"), CALL),
         new Deadlocked(CALL, "left -> left"),
-        new TakesContext(),
         new Past(false, true, List.of("it rained")))) {
       byte[] bytes = frame(frame);
       assertThat(decoded(bytes).frame()).isEqualTo(frame);

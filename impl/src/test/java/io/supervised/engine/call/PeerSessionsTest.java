@@ -3,7 +3,6 @@ package io.supervised.engine.call;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.core.NodeId;
 import java.io.IOException;
@@ -29,8 +28,7 @@ class PeerSessionsTest {
   private final PeerSessions sessions = new PeerSessions(new Members(), this::queue, () -> 0);
 
   private SendQueue queue(UUID to) {
-    return new SendQueue(
-        (address, frame) -> sent.add(frame), Runnable::run, to, () -> FormatGate.CURRENT);
+    return new SendQueue((address, frame) -> sent.add(frame), Runnable::run, to);
   }
 
   private boolean accepts(long number) {

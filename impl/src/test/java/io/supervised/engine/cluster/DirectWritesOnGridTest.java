@@ -4,7 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.RegistryKey;
@@ -57,11 +56,8 @@ class DirectWritesOnGridTest {
         .openFrames(
             "/states",
             frames -> new DirectWrites(
-                grid.member().data(),
-                frames,
-                () -> FormatGate.CURRENT,
-                (millis, task) -> {},
-                Runnable::run));
+                grid.member().data(), frames, (millis, task) -> {}, Runnable::run));
+
     new ContainerReplica(grid.cache(), Optional.empty(), writes).attach();
     await()
         .atMost(SOON)

@@ -14,12 +14,6 @@ import org.junit.jupiter.api.Test;
 class FunctionNamesTest {
 
   @Test
-  void the_partial_write_function_keeps_its_serialized_name() throws Exception {
-    assertThat(name(PartialWrites.applying(new byte[0])))
-        .isEqualTo("io/supervised/engine/cluster/PartialWrites lambda$applying$9b92e996$1");
-  }
-
-  @Test
   void the_batched_write_function_keeps_its_serialized_name() throws Exception {
     assertThat(name(BatchedWrites.keepingTheNewer()))
         .isEqualTo("io/supervised/engine/cluster/BatchedWrites lambda$keepingTheNewer$a3ffade1$1");

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -114,11 +113,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         replicated,
         Optional.empty(),
         new DirectWrites(
-            UUID.randomUUID(),
-            (to, frame) -> false,
-            () -> FormatGate.BASELINE,
-            (millis, task) -> {},
-            Runnable::run));
+            UUID.randomUUID(), (to, frame) -> false, (millis, task) -> {}, Runnable::run));
   }
 
   public Member member() {

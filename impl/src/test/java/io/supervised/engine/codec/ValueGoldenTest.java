@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Arguments, results and exceptions of calls. A node of release 95a146de must be able to read what it could send itself. */
+/** Arguments, results and exceptions of calls. A node of the previous release must be able to read what it could send itself. */
 @Tag("proves:rolling-upgrade")
 class ValueGoldenTest {
 
@@ -83,7 +83,7 @@ class ValueGoldenTest {
   /** The bytes depend on the JDK, so only the reader is checked. */
   @Test
   void a_released_exception_is_read() {
-    byte[] bytes = new GoldenFile("exception").bytes("thrown");
+    byte[] bytes = new GoldenFile("95a146de", "exception").bytes("thrown");
     Throwable thrown = Codecs.open().decodeThrown(bytes, 0, bytes.length, "north");
     assertThat(thrown).isExactlyInstanceOf(IllegalStateException.class).hasMessage("outer");
     assertThat(thrown.getCause()).isExactlyInstanceOf(IOException.class).hasMessage("inner");

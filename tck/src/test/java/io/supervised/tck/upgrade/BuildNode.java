@@ -2,6 +2,7 @@ package io.supervised.tck.upgrade;
 
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
+import io.supervised.Entities;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
 import io.supervised.lock.FencedLocks;
@@ -47,6 +48,7 @@ public final class BuildNode {
                 Tally.class,
                 Basket.class,
                 Wallet.class,
+                Visits.class,
                 Database.class,
                 FencedLocks.class,
                 LockChild.class)
@@ -88,6 +90,14 @@ public final class BuildNode {
         case "children" -> Long.toString(supervisor.countChildren());
         case "passivated" -> Long.toString(supervisor.countPassivatedChildren());
         case "put" -> Integer.toString(supervisor.child(Basket.class, order[1]).call(Basket::put));
+        case "visit" -> Integer.toString(visits().get(order[1]).add());
+        case "revisit" ->
+          visits()
+              .ifExists(order[1])
+              .map(found -> Integer.toString(found.add()))
+              .orElse("absent");
+        case "forget" -> Boolean.toString(visits().delete(order[1]));
+        case "visitors" -> Long.toString(visits().count());
         case "owner" -> supervisor.nodeFor(order[1]).map(ClusterNode::name).orElse("nobody");
         case "open" ->
           supervisor
@@ -113,6 +123,10 @@ public final class BuildNode {
     } catch (RuntimeException failed) {
       return failed.toString().replace('\n', ' ');
     }
+  }
+
+  private Entities<Visits> visits() {
+    return supervisor.entities(Visits.class);
   }
 
   private Wallet wallet(String name) {

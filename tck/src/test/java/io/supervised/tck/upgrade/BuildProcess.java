@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 final class BuildProcess implements AutoCloseable {
 
   private static final Path PREVIOUS = Path.of("src", "test", "previous-build");
-  private static final String PREVIOUS_JGROUPS = "5.5.2.Final";
-  static final int PREVIOUS_LEVEL = 2;
+  static final int PREVIOUS_LEVEL = 3;
 
   private static final int PORT = TestPorts.draw();
 
@@ -86,7 +85,7 @@ final class BuildProcess implements AutoCloseable {
     return started;
   }
 
-  /** This class path with the previous jars of the library, and their JGroups. */
+  /** This class path with the previous jars of the library. */
   private static String previousClassPath() throws IOException {
     List<String> path = new ArrayList<>();
     try (Stream<Path> jars = Files.list(PREVIOUS)) {
@@ -95,20 +94,8 @@ final class BuildProcess implements AutoCloseable {
     }
     Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> !isOfTheLibrary(entry))
-        .map(BuildProcess::withPreviousJGroups)
         .forEach(path::add);
     return String.join(File.pathSeparator, path);
-  }
-
-  /** The build has fetched that version into the same Maven repository. */
-  private static String withPreviousJGroups(String entry) {
-    Path jar = Path.of(entry);
-    return jar.getFileName().toString().startsWith("jgroups-")
-        ? jar.getParent()
-            .resolveSibling(PREVIOUS_JGROUPS)
-            .resolve("jgroups-" + PREVIOUS_JGROUPS + ".jar")
-            .toString()
-        : entry;
   }
 
   /** As a jar of one of its modules, or as a folder with its classes. */

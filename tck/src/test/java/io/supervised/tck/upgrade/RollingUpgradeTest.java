@@ -91,7 +91,7 @@ class RollingUpgradeTest {
       return present("fourth");
     });
     whileCalling(List.of(third, fourth), counts, () -> {
-      second.close(); // the format level rises, and direct writes begin
+      second.close(); // the format level rises
       return present("fifth");
     });
 
@@ -139,11 +139,11 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void a_node_refuses_a_cluster_at_format_level_1_which_keeps_serving() throws IOException {
-    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", logs, 1));
+  void a_node_refuses_a_cluster_at_format_level_2_which_keeps_serving() throws IOException {
+    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", logs, 2));
     start(CHILDREN, pinned);
     addsUpTo(1, pinned);
-    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", logs, 1))
+    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", logs, 2))
         .isInstanceOf(IllegalStateException.class);
     assertThat(logs.resolve("new.log")).content().contains("SUPV01210", "SUPV00298");
     areSpreadOver(Set.of("pinned"), pinned);
@@ -244,6 +244,31 @@ class RollingUpgradeTest {
   }
 
   @Test
+  void entities_are_created_found_and_deleted_through_both_versions() throws IOException {
+    BuildProcess old = previous("old");
+    BuildProcess present = present("new");
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(answers(present, "owner visits/")).containsOnly("old", "new"));
+    for (List<BuildProcess> order : List.of(List.of(old, present), List.of(present, old))) {
+      BuildProcess one = order.get(0);
+      BuildProcess other = order.get(1);
+      allAnswer(one, "revisit ", "absent");
+      allAnswer(one, "visit ", "1");
+      allAnswer(other, "revisit ", "2");
+      awaitPassivation(one);
+      assertThat(other.ask("visitors")).isEqualTo("20");
+      allAnswer(other, "visit ", "3");
+      allAnswer(one, "forget ", "true");
+      allAnswer(other, "forget ", "false");
+    }
+    allAnswer(old, "visit ", "1");
+    old.close();
+    allAnswer(present, "revisit ", "2");
+  }
+
+  @Test
   void reminders_messages_and_keys_pass_between_the_builds_until_the_level_rises()
       throws IOException {
     BuildProcess old = previous("old");
@@ -278,7 +303,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void a_strict_database_store_is_indexed_once_the_previous_build_has_left() throws IOException {
+  void a_strict_database_store_passes_from_the_previous_build_to_this_one() throws IOException {
     try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
       String[] store = {
         "-D" + Database.URL + "=" + server.url(),
@@ -289,6 +314,10 @@ class RollingUpgradeTest {
       BuildProcess old = kept(BuildProcess.ofThePreviousBuild("old", logs, level, store));
       allAnswer(old, "put basket-untouched-", "1");
       allAnswer(old, "put basket-", "1");
+      allAnswer(old, "visit ", "1");
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(logs.resolve("old.log")).content().contains("SUPV04613"));
       BuildProcess present = kept(BuildProcess.ofThisBuild("new", logs, FormatGate.CURRENT, store));
       await()
           .atMost(SOON)
@@ -300,23 +329,18 @@ class RollingUpgradeTest {
       answers(old, "open wallet-");
       allAnswer(old, "block wallet-", "done");
       paysOnce("a", 1, old, present);
-      assertThat(logs.resolve("new.log")).content().doesNotContain("SUPV04613");
 
       old.close();
       allAnswer(present, "put basket-", "4");
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(logs.resolve("new.log")).content().contains("SUPV04613"));
-      await()
-          .atMost(SOON)
-          .untilAsserted(() -> assertThat(present.ask("passivated")).isEqualTo("40"));
+          .untilAsserted(() -> assertThat(present.ask("passivated")).isEqualTo("60"));
       present.kill();
 
-      assertThatThrownBy(() -> kept(BuildProcess.ofThePreviousBuild("late", logs, level, store)))
-          .isInstanceOf(IllegalStateException.class);
       BuildProcess next = kept(BuildProcess.ofThisBuild("next", logs, FormatGate.CURRENT, store));
       allAnswer(next, "put basket-untouched-", "2");
       allAnswer(next, "put basket-", "5");
+      allAnswer(next, "revisit ", "2");
       allAnswer(next, "pay a ", "1");
       allAnswer(next, "unblock wallet-", "done");
       booksBecome("[a] [a] []", next);

@@ -71,11 +71,8 @@ public final class ClusterOperator {
         .toList();
   }
 
-  /** As {@link #survey}. Only this node answers while a member may not know the question. */
   public Map<String, NodeActivity> activity() {
-    return local.formats().allows(3)
-        ? survey(NodeOperator::activity)
-        : Map.of(nodes.self(), local.activity());
+    return survey(NodeOperator::activity);
   }
 
   public JobProgress runJob(String child, String method) {
@@ -86,19 +83,9 @@ public final class ClusterOperator {
     return askHolder(child, (operator, segment) -> operator.readState(segment, child));
   }
 
-  /** Returns empty if a node of release 95a146de has replaced the state, which does not list the changes and refuses a dry run. */
-  public Optional<StateChanges> replaceState(String child, JsonState document, boolean dryRun) {
-    try {
-      return Optional.of(
-          send(child, (operator, segment) -> operator.editState(segment, child, document, dryRun)));
-    } catch (WrongTypeException olderRelease) {
-      if (dryRun) {
-        throw AdminLog.LOG.olderNode(child);
-      }
-      var unused =
-          askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
-      return Optional.empty();
-    }
+  public StateChanges replaceState(String child, JsonState document, boolean dryRun) {
+    return askHolder(
+        child, (operator, segment) -> operator.editState(segment, child, document, dryRun));
   }
 
   public DeliveryList deliveries(String child, int limit) {
@@ -125,15 +112,6 @@ public final class ClusterOperator {
   }
 
   private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
-    try {
-      return send(child, request);
-    } catch (WrongTypeException olderRelease) {
-      throw AdminLog.LOG.olderNode(child);
-    }
-  }
-
-  /** Never repeats a request whose outcome is unknown. Throws {@link WrongTypeException} if the holder does not know the request. */
-  private <R> R send(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
     String node = names.nodeIn(child);
     if (child.chars().anyMatch(Character::isISOControl)
         || (node != null && !addresses().containsKey(node))) {
@@ -154,6 +132,8 @@ public final class ClusterOperator {
         }
       } catch (QuorumLostException lost) {
         throw AdminLog.LOG.noQuorum(child);
+      } catch (WrongTypeException olderRelease) {
+        throw AdminLog.LOG.olderNode(child);
       }
       LockSupport.parkNanos(backoff);
       backoff = Math.min(2 * backoff, RETRY_NANOS);

@@ -126,11 +126,6 @@ public record LocalOperator(
   }
 
   @Override
-  public Optional<Boolean> replaceState(int segment, String child, JsonState document) {
-    return editState(segment, child, document, false).map(changes -> true);
-  }
-
-  @Override
   public Optional<StateChanges> editState(
       int segment, String child, JsonState document, boolean dryRun) {
     return find(segment, child)

@@ -9,11 +9,11 @@ package io.supervised.engine.base.format;
  */
 @FunctionalInterface
 public interface FormatGate {
-  /** The lowest level with which this release forms a cluster: that of release 95a146de. */
-  int BASELINE = 2;
+  /** The lowest level with which this release forms a cluster: that of the previous release. */
+  int BASELINE = 3;
 
-  /** The level of this release.  A format names its own level, never this constant. */
-  int CURRENT = 3;
+  /** The level of this release. A format names its own level, never this constant. */
+  int CURRENT = 4;
 
   int level();
 

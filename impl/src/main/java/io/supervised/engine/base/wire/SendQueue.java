@@ -1,6 +1,5 @@
 package io.supervised.engine.base.wire;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.Batch;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * thread that may block sends them, so that threads that make, answer or replicate calls never do. Thread-safe.
  */
 public final class SendQueue {
-  /** The format level whose nodes unpack messages. */
-  private static final int PACKING_LEVEL = 3;
-
   /** The first byte of a message with several frames, each after its length. No frame begins with it. */
   private static final byte PACKED = (byte) 0xFE;
 
@@ -28,7 +24,6 @@ public final class SendQueue {
   private final FrameChannel channel;
   private final Executor blockingExecutor;
   private final UUID to;
-  private final FormatGate formats;
   private final Deque<byte[]> frames = new ArrayDeque<>();
   private final Runnable flush = this::flush;
   private long bytes;
@@ -39,11 +34,10 @@ public final class SendQueue {
    *
    * @param blockingExecutor runs the task that may block on the process
    */
-  public SendQueue(FrameChannel channel, Executor blockingExecutor, UUID to, FormatGate formats) {
+  public SendQueue(FrameChannel channel, Executor blockingExecutor, UUID to) {
     this.channel = channel;
     this.blockingExecutor = blockingExecutor;
     this.to = to;
-    this.formats = formats;
   }
 
   /** Passes the frames of a message to a receiver, as one {@link Batch}. */
@@ -82,9 +76,8 @@ public final class SendQueue {
    *     with those that arrive while it wakes up.
    */
   public synchronized boolean send(byte[] frame, boolean expectMore) {
-    boolean packs = formats.allows(PACKING_LEVEL);
-    boolean later = draining || (packs && Batch.defer(flush));
-    boolean handOff = !later && packs && expectMore;
+    boolean later = draining || Batch.defer(flush);
+    boolean handOff = !later && expectMore;
     if (!later && !handOff && frames.isEmpty() && !channel.isBehind(to, frame.length)) {
       return channel.sendAtOnce(to, frame);
     } else if (!channel.reaches(to)) {
@@ -147,7 +140,7 @@ public final class SendQueue {
       count++;
       size += Integer.BYTES + frame.length;
     }
-    if (count < 2 || !formats.allows(PACKING_LEVEL)) {
+    if (count < 2) {
       bytes -= frames.element().length;
       return frames.remove();
     }

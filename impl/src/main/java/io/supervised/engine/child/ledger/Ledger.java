@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boolean terminating) {
 
-  /** The format level of {@link #terminating}, {@link BacklogPage} and {@link Attempts.Status}. */
-  public static final int LEVEL = 3;
-
   public static final Ledger EMPTY =
       new Ledger(Backlog.EMPTY, ReceiptLog.EMPTY, ReceiptLog.EMPTY, false);
 

@@ -11,11 +11,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the request and the outcome of a keyed call for its {@link Receipt}, and replays the outcome. Thread-safe.
- *
- * @param version2 whether to write version 2, which needs format level 3; both versions are read
+ * Encodes the request and the outcome of a keyed call for its {@link Receipt}, and replays the outcome. It writes version 2 and reads
+ * both versions. Thread-safe.
  */
-public record StoredOutcomes(StoredValues values, Codec codec, boolean version2) {
+public record StoredOutcomes(StoredValues values, Codec codec) {
   private static final int NULL = 0;
   private static final int RESULT = 1;
   private static final int THROWN = 2;
@@ -25,16 +24,9 @@ public record StoredOutcomes(StoredValues values, Codec codec, boolean version2)
   /** A bit of the tag: the receipt has an {@link ExactFingerprint}, and its exception is compressed. */
   private static final int VERSION_2 = 0x40;
 
-  /** Writes version 1. */
-  public StoredOutcomes(StoredValues values, Codec codec) {
-    this(values, codec, false);
-  }
-
   /** The check of a new receipt. To be taken before the call, which may change its arguments. */
   public long fingerprint(Method method, @Nullable Object[] arguments) {
-    return version2
-        ? values.exactFingerprints(method, arguments).get(0)
-        : values.fingerprint(method, arguments);
+    return values.exactFingerprints(method, arguments).get(0);
   }
 
   /** Whether a call repeats the request of a receipt, by the rules of the receipt's version. */
@@ -53,7 +45,7 @@ public record StoredOutcomes(StoredValues values, Codec codec, boolean version2)
   public ByteBuffer write(@Nullable Object result, @Nullable Throwable thrown) {
     if (thrown != null) {
       byte[] frame = codec.encodeThrownWithoutStack(thrown);
-      return tagged(THROWN, version2 ? ExceptionCompression.compress(frame) : frame);
+      return tagged(THROWN, ExceptionCompression.compress(frame));
     }
     try {
       return result == null ? tagged(NULL, new byte[0]) : tagged(RESULT, values.write(result));
@@ -64,7 +56,7 @@ public record StoredOutcomes(StoredValues values, Codec codec, boolean version2)
 
   private ByteBuffer tagged(int tag, byte[] content) {
     return ByteBuffer.allocate(1 + content.length)
-        .put((byte) (version2 ? tag | VERSION_2 : tag))
+        .put((byte) (tag | VERSION_2))
         .put(content)
         .flip();
   }

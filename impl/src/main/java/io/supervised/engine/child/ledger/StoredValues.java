@@ -105,11 +105,9 @@ public final class StoredValues {
       boolean unique =
           object != null && !serialization.codec().hasOtherClassWithSimpleName(object.type());
       return new StateDocument(root, unique ? Map.of(UNIQUE, new byte[0]) : Map.of())
-          .write(maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
+          .write(maxBytes());
     } catch (LimitExceededException exceeded) {
-      throw exceeded.isDepth()
-          ? serialization.tooDeep(value.getClass().getName(), "value", StateDocument.MAX_DEPTH)
-          : serialization.tooLarge(value.getClass(), "value");
+      throw serialization.tooLarge(value.getClass(), "value");
     }
   }
 

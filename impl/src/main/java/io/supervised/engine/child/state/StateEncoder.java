@@ -45,10 +45,10 @@ final class StateEncoder {
     try {
       return write(root, values, serialization);
     } catch (LimitExceededException exceeded) {
-      if (!exceeded.isDepth() && fitsSerialized(values, serialization)) {
+      if (fitsSerialized(values, serialization)) {
         return writeOversized(root, values, codec);
       }
-      throw refusal(exceeded, serialization);
+      throw serialization.tooLarge(schema.bean(), STATE);
     }
   }
 
@@ -69,15 +69,8 @@ final class StateEncoder {
     try {
       return write(root, values, withHardLimit);
     } catch (LimitExceededException exceeded) {
-      throw refusal(exceeded, withHardLimit);
+      throw withHardLimit.tooLarge(schema.bean(), STATE);
     }
-  }
-
-  private SerializationException refusal(
-      LimitExceededException exceeded, StateSerialization serialization) {
-    return exceeded.isDepth()
-        ? serialization.tooDeep(schema.bean().getName(), STATE, StateDocument.MAX_DEPTH)
-        : serialization.tooLarge(schema.bean(), STATE);
   }
 
   private byte[] write(Shape root, @Nullable Object[] values, StateSerialization serialization) {
@@ -89,8 +82,7 @@ final class StateEncoder {
           EvolutionLog.LOG.nestedUnknownValues(), schema.bean().getName(), STATE);
     }
     UnknownValues next = carried == null ? null : carried.addTo(tree);
-    byte[] bytes = new StateDocument(tree, sections)
-        .write(serialization.maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
+    byte[] bytes = new StateDocument(tree, sections).write(serialization.maxBytes());
     if (carried != null) {
       unknown = next;
     }

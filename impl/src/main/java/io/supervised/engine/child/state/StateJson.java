@@ -116,11 +116,7 @@ public final class StateJson {
         root.set(rules.schema().root().withFields(root.shape().fields()), root.values(), 0);
       }
       StateDocument edited = new StateDocument(root, before.sections());
-      byte[] unmigrated = migrates
-          ? edited.write(
-              decoder.serialization().maxBytes(),
-              decoder.serialization().allowsLevel(StateDocument.FORMAT))
-          : null;
+      byte[] unmigrated = migrates ? edited.write(decoder.serialization().maxBytes()) : null;
       StateDecoder.Decoded decoded = decoder.decode(edited, version, true);
       checkFields(decoded, names, !migrates && !before.root().type().equals(root.type()));
       return unmigrated != null
@@ -130,8 +126,7 @@ public final class StateJson {
               new StateEncoder(rules.schema(), decoded).encode(decoded.values(), codec),
               current.lineageRound());
     } catch (LimitExceededException exceeded) {
-      throw EvolutionLog.LOG.invalidJson(
-          exceeded.isDepth() ? "it is nested too deeply" : "it exceeds supervised.state.max-size");
+      throw EvolutionLog.LOG.invalidJson("it exceeds supervised.state.max-size");
     } catch (MismatchException | UnreadableStateException | SerializationException invalid) {
       throw EvolutionLog.LOG.invalidJson(String.valueOf(invalid.getMessage()));
     }

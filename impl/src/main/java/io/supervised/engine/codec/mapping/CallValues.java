@@ -34,14 +34,11 @@ public final class CallValues implements FieldFormat {
 
   @Override
   public byte @Nullable [] write(List<String> names, @Nullable Object[] values, int maxBytes) {
-    if (!serialization.allowsLevel(StateDocument.FORMAT)) {
-      return null;
-    }
     Shape root = roots.computeIfAbsent(
         names, first -> Shape.of(NodeKind.OBJECT, FieldPath.CALL, names.toArray(String[]::new)));
     try {
       TreeNode tree = new TreeBuilder(schema, serialization).byField(root, values);
-      return tree == null ? null : new StateDocument(tree, Map.of()).write(maxBytes, true);
+      return tree == null ? null : new StateDocument(tree, Map.of()).write(maxBytes);
     } catch (LimitExceededException exceeded) {
       // Java serialization is shorter for some values, and must then accept them as before.
       try {

@@ -349,7 +349,7 @@ public final class JsonReader {
   private void count(int bytes) {
     size += bytes;
     if (size > serialization.maxBytes()) {
-      throw new LimitExceededException(false);
+      throw new LimitExceededException();
     }
   }
 

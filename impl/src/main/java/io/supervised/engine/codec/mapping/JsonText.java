@@ -141,7 +141,7 @@ final class JsonText {
   private void spend(int cost) {
     budget -= cost;
     if (budget < 0) {
-      throw new LimitExceededException(false);
+      throw new LimitExceededException();
     }
   }
 }

@@ -109,7 +109,7 @@ public final class TreeBuilder {
         .anyMatch(ContainerBinder::isHashedOnce)) {
       try {
         TreeNode copy = StateDocument.read(
-                new StateDocument(tree, Map.of()).write(Integer.MAX_VALUE, true))
+                new StateDocument(tree, Map.of()).write(Integer.MAX_VALUE))
             .root();
         new TreeBinder(schema, serialization, false).bindAsWritten(copy);
       } catch (IOException | MismatchException unrestorable) {
@@ -227,9 +227,7 @@ public final class TreeBuilder {
       return value.mutable() ? graph().add(object, node) : node;
     }
     ContainerType container = ContainerType.of(object);
-    if (container != null
-        && (!StateDocument.needsFormat3(container.shape())
-            || serialization.allowsLevel(StateDocument.FORMAT))) {
+    if (container != null) {
       return container(object, container, path);
     }
     WrapperType wrapper = WrapperType.forClass(object.getClass());
@@ -311,7 +309,7 @@ public final class TreeBuilder {
   private int count(int values) {
     size += values;
     if (size > serialization.maxBytes()) {
-      throw new LimitExceededException(false);
+      throw new LimitExceededException();
     }
     return values;
   }

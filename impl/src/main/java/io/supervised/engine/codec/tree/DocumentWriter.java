@@ -51,12 +51,12 @@ final class DocumentWriter {
 
   private DocumentWriter() throws IOException {}
 
-  static byte[] write(StateDocument document, int maxBytes, boolean deep) {
+  static byte[] write(StateDocument document, int maxBytes) {
     int slot = Thread.currentThread().hashCode() & (IDLE.length() - 1);
     try {
       DocumentWriter idle = IDLE.getAndSet(slot, null);
       DocumentWriter writer = idle == null ? new DocumentWriter() : idle;
-      byte[] bytes = writer.encode(document, maxBytes, deep);
+      byte[] bytes = writer.encode(document, maxBytes);
       if (bytes.length <= MAX_POOLED_BYTES) {
         IDLE.setRelease(slot, writer);
       }
@@ -66,7 +66,7 @@ final class DocumentWriter {
     }
   }
 
-  private byte[] encode(StateDocument document, int maxBytes, boolean deep) throws IOException {
+  private byte[] encode(StateDocument document, int maxBytes) throws IOException {
     shareable = 0;
     format = StateDocument.OLDEST_FORMAT;
     buffer.size = 0;
@@ -74,7 +74,7 @@ final class DocumentWriter {
     out.writeTag(Cbor.SELF_DESCRIBED);
     out.writeStartArray(null, document.sections().isEmpty() ? 2 : 3);
     out.writeNumber(format);
-    tree(document.root(), deep);
+    tree(document.root());
     Sections.write(document.sections(), out);
     out.writeEndArray();
     out.flush();
@@ -85,8 +85,8 @@ final class DocumentWriter {
     return Arrays.copyOf(buffer.bytes, buffer.size);
   }
 
-  private void tree(TreeNode root, boolean deep) throws IOException {
-    begin(root, deep);
+  private void tree(TreeNode root) throws IOException {
+    begin(root);
     for (OpenNode top = open.peek(); top != null; top = open.peek()) {
       TreeNode node = top.node;
       if (top.next == node.values().length) {
@@ -97,7 +97,7 @@ final class DocumentWriter {
       int at = top.next++;
       Object value = node.values()[at];
       if (value instanceof TreeNode child) {
-        begin(child, deep);
+        begin(child);
       } else if (value instanceof String text
           && text.length() >= MIN_SHARED_CHARS
           && mayBeNode(node, at)) {
@@ -108,14 +108,11 @@ final class DocumentWriter {
     }
   }
 
-  private void begin(TreeNode node, boolean deep) throws IOException {
+  private void begin(TreeNode node) throws IOException {
     if (node.isShared() && writeReference(shared.putIfAbsent(node, shareable))) {
       return;
     }
     if (open.size() > StateDocument.MAX_DEPTH) {
-      if (!deep) {
-        throw new LimitExceededException(true);
-      }
       format = StateDocument.FORMAT;
     }
     header(node.shape(), node.values().length);
@@ -207,7 +204,7 @@ final class DocumentWriter {
     @Override
     public void write(byte[] source, int offset, int length) {
       if (length > limit - size) {
-        throw new LimitExceededException(false);
+        throw new LimitExceededException();
       } else if (length > bytes.length - size) {
         bytes = Arrays.copyOf(bytes, Math.max(size + length, 2 * size));
       }

@@ -16,7 +16,7 @@ public record StateDocument(TreeNode root, Map<String, byte[]> sections) {
   /** The longest path of references in format 2. Format 3 has no such limit. */
   public static final int MAX_DEPTH = 256;
 
-  /** The newest format, and the format level that it needs. */
+  /** The newest format. */
   public static final int FORMAT = 3;
 
   static final int OLDEST_FORMAT = 2;
@@ -44,7 +44,7 @@ public record StateDocument(TreeNode root, Map<String, byte[]> sections) {
   }
 
   /** Whether format 2 lacks a collection class. Its readers would silently create another one. */
-  public static boolean needsFormat3(Shape shape) {
+  static boolean needsFormat3(Shape shape) {
     String type = shape.type().current();
     return (shape.kind() == NodeKind.LIST || shape.kind() == NodeKind.MAP)
         && (QUEUES.contains(type) || type.startsWith("kotlin."));
@@ -54,17 +54,8 @@ public record StateDocument(TreeNode root, Map<String, byte[]> sections) {
     return DocumentReader.read(bytes);
   }
 
-  /**
-   * Equal trees give equal bytes. Throws {@link LimitExceededException}.
-   *
-   * @param deep whether the tree may be deeper than {@link #MAX_DEPTH}
-   */
-  public byte[] write(int maxBytes, boolean deep) {
-    return DocumentWriter.write(this, maxBytes, deep);
-  }
-
-  /** As {@link #write(int, boolean)}, with the depth that every format level permits. */
+  /** Equal trees give equal bytes. Throws {@link LimitExceededException}. */
   public byte[] write(int maxBytes) {
-    return write(maxBytes, false);
+    return DocumentWriter.write(this, maxBytes);
   }
 }

@@ -2,7 +2,6 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * the write through the data grid. Thread-safe; no method blocks.
  */
 public final class DirectWrites implements FrameChannel.Receiver {
-  /** The format level whose nodes accept direct writes. */
-  private static final int LEVEL = 3;
-
   /** A smaller state is sent as quickly as its delta. */
   private static final int MIN_DELTA_BYTES = 4_096;
 
@@ -78,7 +74,6 @@ public final class DirectWrites implements FrameChannel.Receiver {
   }
 
   private final UUID self;
-  private final FormatGate formats;
   private final Scheduler scheduler;
   private final Function<UUID, SendQueue> newQueue;
   private final Map<UUID, SendQueue> queues = new ConcurrentHashMap<>();
@@ -96,12 +91,10 @@ public final class DirectWrites implements FrameChannel.Receiver {
    * @param self this node's address in the data grid
    * @param senders runs tasks that may block on another node
    */
-  public DirectWrites(
-      UUID self, FrameChannel channel, FormatGate formats, Scheduler scheduler, Executor senders) {
+  public DirectWrites(UUID self, FrameChannel channel, Scheduler scheduler, Executor senders) {
     this.self = self;
-    this.formats = formats;
     this.scheduler = scheduler;
-    this.newQueue = to -> new SendQueue(channel, senders, to, formats);
+    this.newQueue = to -> new SendQueue(channel, senders, to);
   }
 
   public void attach(Replica local) {
@@ -125,7 +118,7 @@ public final class DirectWrites implements FrameChannel.Receiver {
   /** Starts a write; false if it must go through the data grid, in which case {@code outcome} is not called. */
   public boolean write(String key, byte[] entry, Outcome outcome) {
     Replica local = replica;
-    Topology topology = local == null || !formats.allows(LEVEL) ? null : local.stableTopology();
+    Topology topology = local == null ? null : local.stableTopology();
     if (local == null || topology == null) {
       return false;
     }

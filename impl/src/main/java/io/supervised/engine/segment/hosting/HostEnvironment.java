@@ -61,10 +61,7 @@ final class HostEnvironment implements SegmentEnvironment {
     long idleSince =
         children.deliveries().clock().millis() - TimeUnit.NANOSECONDS.toMillis(now - lastUse);
     long due = idleSince + limit.get().toMillis();
-    // Below level 3 the entity is activated at that time, and its idle time starts again.
-    return children.rollout().allows(3)
-        ? PendingWork.expiry(due, idleSince)
-        : new PendingWork(due, 0, 0);
+    return PendingWork.expiry(due, idleSince);
   }
 
   @Override

@@ -37,8 +37,6 @@ import java.util.function.Supplier;
  */
 final class RegistryStorage implements SegmentStorage {
 
-  static final int ARCHIVE_LEVEL = 3;
-
   private static final long WRITE_RETRY_MILLIS = 20;
   private static final long ROW_RETRY_MILLIS = 500;
   private static final long LOAD_RETRY_MILLIS = 10;
@@ -362,14 +360,10 @@ final class RegistryStorage implements SegmentStorage {
     host.reader().purge(number, children, horizon);
   }
 
-  /** From format level 3 on, any member may find the archive indexed and drop children from the data grid. */
+  /** Any member may find the archive indexed and drop children from the data grid. */
   @Override
   public String horizonName() {
-    return host.reader()
-            .archiveOf(number)
-            .filter(
-                archive -> archive.isIndexed() || host.children().rollout().allows(ARCHIVE_LEVEL))
-            .isPresent()
+    return host.reader().archiveOf(number).isPresent()
         ? TombstoneHorizon.RESIDENT_NAME
         : TombstoneHorizon.NAME;
   }

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
@@ -145,9 +144,7 @@ public final class SegmentMaintenance {
         && segment.storage().mayAcknowledge(grid, grid)
         && grid.members().size()
             <= members.size() // a node that is joining has announced nothing yet
-        && members.stream()
-            .allMatch(member -> member.labels().contains(ARCHIVE_LABEL)
-                && FormatLevels.of(member) >= RegistryStorage.ARCHIVE_LEVEL);
+        && members.stream().allMatch(member -> member.labels().contains(ARCHIVE_LABEL));
   }
 
   private static Consumer<Throwable> logFailure(HostedSegment segment) {

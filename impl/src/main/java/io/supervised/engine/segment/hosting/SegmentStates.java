@@ -163,7 +163,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   void deleteTerminated(String child, StoredSpec spec, Version version) {
     Snapshot known = running.get(child);
     if (known != null) {
-      delete(child, spec, version, known, remainderOf(known));
+      delete(child, spec, version, known, Ledger.remainderOf(known));
       return;
     }
     withRecordBefore(version, child, record -> {
@@ -171,14 +171,8 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
       if (Ledger.losesReminders(record)) {
         LedgerLog.LOG.remindersDeleted(child);
       }
-      delete(child, spec, version, record, remainderOf(record));
+      delete(child, spec, version, record, Ledger.remainderOf(record));
     });
-  }
-
-  private Ledger remainderOf(Snapshot record) {
-    return host.children().rollout().allows(Ledger.LEVEL)
-        ? Ledger.remainderOf(record)
-        : Ledger.EMPTY;
   }
 
   /** A later record is that of the next child of the name. */
@@ -221,7 +215,9 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   Snapshot recordFor(UUID startId, ChildEntry stored) {
     Snapshot own = stored.stateOf(startId);
     UUID writer = stored.desired().startId();
-    return writer.equals(startId) ? own : remainderOf(stored.stateOf(writer)).replaceIn(own);
+    return writer.equals(startId)
+        ? own
+        : Ledger.remainderOf(stored.stateOf(writer)).replaceIn(own);
   }
 
   @Override

@@ -10,8 +10,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lines that release 95a146de produced. This release must still produce each of them, and may add others. */
-public record GoldenFile(String name) {
+/** Lines that a release produced. This release must still produce each of them, and may add others. */
+public record GoldenFile(String release, String name) {
+
+  /** A file of the previous release. */
+  public GoldenFile(String name) {
+    this("796a1f22", name);
+  }
 
   /** A line for some bytes. */
   public static String line(String label, byte[] bytes) {
@@ -37,7 +42,8 @@ public record GoldenFile(String name) {
   }
 
   private List<String> lines() {
-    try (InputStream in = getClass().getResourceAsStream("/released/95a146de/" + name + ".txt")) {
+    try (InputStream in =
+        getClass().getResourceAsStream("/released/" + release + "/" + name + ".txt")) {
       return new String(in.readAllBytes(), UTF_8).lines().toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

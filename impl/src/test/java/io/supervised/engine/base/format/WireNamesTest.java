@@ -44,12 +44,6 @@ class WireNamesTest {
   void the_released_names_are_unchanged() throws ClassNotFoundException {
     visit(Registrar.class);
     visit(NodeOperator.class);
-    // one endpoint serves both interfaces, so a request of the operator is also found as one of the
-    // registrar
-    names.addAll(names.stream()
-        .map(name ->
-            name.replace(NodeOperator.class.getName() + " ", Registrar.class.getName() + " "))
-        .toList());
     for (String surrogate : SURROGATES) {
       visit(Class.forName("io.supervised.engine." + surrogate));
     }

@@ -3,7 +3,6 @@ package io.supervised.engine.base.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.Batch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +17,8 @@ class PackedFramesTest {
   private final List<byte[]> messages = new ArrayList<>();
   private final Queue<Runnable> drains = new ArrayDeque<>();
 
-  private SendQueue queue(int level) {
-    return new SendQueue((to, message) -> messages.add(message), drains::add, PEER, () -> level);
+  private SendQueue queue() {
+    return new SendQueue((to, message) -> messages.add(message), drains::add, PEER);
   }
 
   private static void sendThree(SendQueue queue, int size) {
@@ -45,27 +44,21 @@ class PackedFramesTest {
 
   @Test
   void the_frames_of_a_batch_share_a_message() {
-    Batch.run(() -> sendThree(queue(FormatGate.CURRENT), 10));
+    Batch.run(() -> sendThree(queue(), 10));
     assertThat(messages).hasSize(1);
     assertThat(received()).containsExactly(1, 2, 3);
   }
 
   @Test
   void a_message_is_limited_in_size() {
-    Batch.run(() -> sendThree(queue(FormatGate.CURRENT), 25_000));
+    Batch.run(() -> sendThree(queue(), 25_000));
     assertThat(messages).hasSize(2);
     assertThat(received()).containsExactly(1, 2, 3);
   }
 
   @Test
-  void nothing_is_packed_beside_the_previous_release() {
-    Batch.run(() -> sendThree(queue(FormatGate.BASELINE), 10));
-    assertThat(messages).hasSize(3).allMatch(message -> message.length == 10);
-  }
-
-  @Test
   void frames_join_one_that_expects_more() {
-    SendQueue queue = queue(FormatGate.CURRENT);
+    SendQueue queue = queue();
     queue.send(new byte[] {0}, true);
     sendThree(queue, 10);
     drains.remove().run();
@@ -75,7 +68,7 @@ class PackedFramesTest {
 
   @Test
   void a_frame_that_fails_at_the_receiver_drops_no_other() {
-    Batch.run(() -> sendThree(queue(FormatGate.CURRENT), 10));
+    Batch.run(() -> sendThree(queue(), 10));
     List<Integer> numbers = new ArrayList<>();
     byte[] message = messages.get(0);
     assertThatThrownBy(() ->

@@ -3,7 +3,6 @@ package io.supervised.engine.base.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.base.format.FormatGate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +16,18 @@ class SendQueueTest {
   private final Queue<Runnable> drains = new ArrayDeque<>();
   private boolean behind;
   private boolean outOfThreads;
-  private final SendQueue queue =
-      new SendQueue(new Channel(), this::execute, new UUID(0, 1), () -> FormatGate.BASELINE);
+  private final SendQueue queue = new SendQueue(new Channel(), this::execute, new UUID(0, 1));
 
   private final class Channel implements FrameChannel {
 
     @Override
     public boolean send(UUID to, byte[] frame) {
-      sent.add((int) frame[0]);
+      SendQueue.unpack(
+          to,
+          frame,
+          0,
+          frame.length,
+          (from, bytes, offset, length) -> sent.add((int) bytes[offset]));
       return true;
     }
 

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proves:reliability")
 @SuppressWarnings("SameNameButDifferent") // as in two releases
 class KeyedCallsTest {
-  private static final StoredOutcomes VERSION_1 = new StoredOutcomes(VALUES, CODEC, false);
-  private static final StoredOutcomes VERSION_2 = new StoredOutcomes(VALUES, CODEC, true);
+  private static final StoredOutcomes VERSION_2 = new StoredOutcomes(VALUES, CODEC);
 
   static class Till {
     record Payment(int cents) {}
@@ -57,6 +56,18 @@ class KeyedCallsTest {
         0,
         outcomes.fingerprint(method, new Object[] {argument}),
         outcomes.write(null, null));
+  }
+
+  /** A receipt of version 1, which no release writes any more, for a call that returned null. */
+  private static Receipt version1Receipt(Object request) {
+    long check = VALUES.fingerprint(SUBMIT, new Object[] {request});
+    return new Receipt(UUID.randomUUID(), 0, check, ByteBuffer.wrap(new byte[] {0}));
+  }
+
+  /** An outcome of version 1: the tag for an exception, and its uncompressed frame. */
+  private static ByteBuffer version1Outcome(Throwable thrown) {
+    byte[] frame = CODEC.encodeThrownWithoutStack(thrown);
+    return ByteBuffer.allocate(1 + frame.length).put((byte) 2).put(frame).flip();
   }
 
   private static boolean repeats(Receipt receipt, Method method, Object argument) {
@@ -111,17 +122,18 @@ class KeyedCallsTest {
   }
 
   private static StoredOutcomes outcomesOf(Class<?> bean) {
-    return new StoredOutcomes(
-        new StoredValues(bean, Requests.codec(bean)), Requests.codec(bean), true);
+    return new StoredOutcomes(new StoredValues(bean, Requests.codec(bean)), Requests.codec(bean));
   }
 
   @Test
   void version_1_has_the_fingerprints_of_release_95a146de_and_matches_their_retries()
       throws IOException {
-    assertThat(fingerprints(VERSION_1))
+    assertThat(Requests.different().stream()
+            .map(request -> Long.toHexString(version1Receipt(request).check()))
+            .toList())
         .isEqualTo(new String(sample("fingerprints-1.txt"), UTF_8).lines().toList());
     assertThat(Requests.different())
-        .allMatch(request -> repeats(receipt(VERSION_1, SUBMIT, request), SUBMIT, request));
+        .allMatch(request -> repeats(version1Receipt(request), SUBMIT, request));
   }
 
   @Test
@@ -137,7 +149,7 @@ class KeyedCallsTest {
 
   @Test
   void an_exception_is_not_replayed_with_a_default_in_place_of_a_renamed_field() {
-    byte[] renamed = new String(VERSION_1.write(null, new Declined(42)).array(), ISO_8859_1)
+    byte[] renamed = new String(version1Outcome(new Declined(42)).array(), ISO_8859_1)
         .replace("missing", "lacking")
         .getBytes(ISO_8859_1);
     Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(renamed));
@@ -154,8 +166,8 @@ class KeyedCallsTest {
     assertThat(DeliveryRules.DEFAULT.maxKeyBytes() / stored.size()).isGreaterThan(12_000);
 
     declined.initCause(new IOException("offline"));
-    for (StoredOutcomes writer : List.of(VERSION_1, VERSION_2)) {
-      Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, writer.write(null, declined));
+    for (ByteBuffer outcome : List.of(version1Outcome(declined), VERSION_2.write(null, declined))) {
+      Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, outcome);
       assertThat(receipt.size()).isLessThan(1_100);
       assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
           .hasRootCauseMessage("offline")

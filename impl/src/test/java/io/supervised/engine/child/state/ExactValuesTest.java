@@ -9,6 +9,7 @@ import io.supervised.Keep;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.StateSerialization;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
@@ -129,14 +130,22 @@ class ExactValuesTest {
     return (T) load(save(new Box(value)), new Box("")).value;
   }
 
-  private static <T> T passed(T value, int level) {
-    Codec codec = new Release<>(new Box(""), 0, () -> level).codec;
+  private static <T> T passed(T value) {
+    Codec codec = new Release<>(new Box(""), 0, Release.CURRENT).codec;
+    byte[] bytes = codec.encode(new Object[] {1, value}, "argument");
+    return (T) codec.decode(bytes, 0, bytes.length, "argument")[1];
+  }
+
+  /** As inside an exception or another serial form. */
+  private static <T> T serialized(T value) {
+    Codec codec =
+        new StateSerialization(new Release<>(new Box(""), 0, Release.CURRENT).codec).codec();
     byte[] bytes = codec.encode(new Object[] {1, value}, "argument");
     return (T) codec.decode(bytes, 0, bytes.length, "argument")[1];
   }
 
   private static <T> List<T> copies(T value) throws Exception {
-    return List.of(stored(value), passed(value, 3));
+    return List.of(stored(value), passed(value));
   }
 
   private static <T extends Entity> T withId(T entity) {
@@ -164,9 +173,9 @@ class ExactValuesTest {
   void java_serialization_never_drops_an_inherited_value() {
     assertThatThrownBy(() -> stored(List.of(withId(new Forgetful()))))
         .hasMessageContainingAll("SUPV00339", "value[0]");
-    assertThatThrownBy(() -> passed(List.of(withId(new Contract())), 2))
+    assertThatThrownBy(() -> serialized(List.of(withId(new Contract()))))
         .hasMessageContainingAll("SUPV00339", "argument 2[0]");
-    assertThat(passed(new Contract(), 2).id).isNull();
+    assertThat(serialized(new Contract()).id).isNull();
     Forgetful unreadable = new Forgetful();
     unreadable.content = new Invoice(7);
     assertThatThrownBy(() -> stored(unreadable)).hasMessageContaining("SUPV00334");
@@ -178,8 +187,8 @@ class ExactValuesTest {
     order.lines().add(new Order("b", List.of(order)));
     assertThatThrownBy(() -> stored(order))
         .hasMessageContainingAll("SUPV04002", "value.lines[0].lines[0]");
-    assertThatThrownBy(() -> passed(order, 3)).hasMessageContaining("SUPV00341");
-    assertThatThrownBy(() -> passed(order, 2)).hasMessageContaining("SUPV00341");
+    assertThatThrownBy(() -> passed(order)).hasMessageContaining("SUPV00341");
+    assertThatThrownBy(() -> serialized(order)).hasMessageContaining("SUPV00341");
     List<Object> inner = new ArrayList<>();
     inner.add(List.of(inner));
     assertThatThrownBy(() -> stored(inner.get(0))).hasMessageContaining("SUPV04002");
@@ -203,7 +212,7 @@ class ExactValuesTest {
   }
 
   @Test
-  void the_depth_of_a_graph_is_limited_only_below_level_3() throws Exception {
+  void the_depth_of_a_graph_is_not_limited() throws Exception {
     Object chain = null;
     for (int id = 0; id < 5000; id++) {
       chain = id % 2 == 0 ? person(id, chain) : new Order("", List.of(Optional.of(chain)));
@@ -214,8 +223,6 @@ class ExactValuesTest {
     for (Object copy : copies(deep)) {
       assertThat(save(new Box(copy)).bytes()).isEqualTo(bytes);
     }
-    assertThatThrownBy(new Release<>(new Box(deep), 0, () -> 2)::take)
-        .hasMessageContaining("SUPV00333");
   }
 
   @Test
@@ -355,7 +362,7 @@ class ExactValuesTest {
 
   @Test
   void a_call_enforces_the_allow_list_and_names_the_path() {
-    assertThatThrownBy(() -> passed(person(1, new Views()), 3))
+    assertThatThrownBy(() -> passed(person(1, new Views())))
         .hasMessageContaining("SUPV00335: argument 2 -> next");
     byte[] bytes = new Release<>(new Box("")).codec.encode(new Object[] {new Entity()}, "argument");
     assertThatThrownBy(

@@ -1,6 +1,5 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
@@ -51,8 +50,7 @@ final class SimulatedOwners {
 
     Owner(UUID id) {
       this.id = id;
-      this.writes = new DirectWrites(
-          id, this, () -> FormatGate.CURRENT, (millis, task) -> timers.add(task), Runnable::run);
+      this.writes = new DirectWrites(id, this, (millis, task) -> timers.add(task), Runnable::run);
       writes.attach(this);
     }
 

@@ -1,0 +1,16 @@
+package io.supervised.tck.upgrade;
+
+import io.supervised.Keep;
+import io.supervised.SupervisedEntity;
+
+/** An entity that is passivated soon. It uses nothing that the previous version lacks. */
+@SupervisedEntity(passivateAfter = "PT1S")
+public class Visits {
+
+  @Keep
+  private int count;
+
+  public int add() {
+    return ++count;
+  }
+}
