@@ -23,7 +23,6 @@
     <module>junit</module>
     <module>lock</module>
     <module>faults</module>
-    <module>benchmarks</module>
     <module>examples</module>
     <module>tck</module>
   </modules>
@@ -71,7 +70,12 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- what a plain build leaves out, by tag; the profile all runs it -->
-    <excludedGroups>nodes,processes,proof,interleavings,soak</excludedGroups>
+    <excludedGroups>slow,nodes,processes,proof,interleavings,soak</excludedGroups>
+    <!-- The phases of executions that a plain build omits, because each would start a JVM for no test -->
+    <slow-tests.phase>none</slow-tests.phase>
+    <server-tests.phase>none</server-tests.phase>
+    <!-- The tests of the module faults check the test harness, not the product -->
+    <harness-tests.phase>none</harness-tests.phase>
     <!-- how much of each simulation runs -->
     <simulation.percent>1</simulation.percent>
     <!-- by name, with commas between them, or all -->
@@ -79,9 +83,6 @@
 
     <doclint>-Xdoclint:none</doclint>
     <error-prone.paths>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.paths>
-    <!-- these two checks are slow; the profile checks runs them -->
-    <spotless.check.skip>true</spotless.check.skip>
-    <error-prone.tests>-XepDisableAllChecks</error-prone.tests>
     <!-- omits the two lines for each test class; the profile all prints them -->
     <test.quiet>true</test.quiet>
     <test.heap>256m</test.heap>
@@ -309,6 +310,36 @@
             </execution>
           </executions>
         </plugin>
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <!-- what is missing in the api fails each build -->
+            <doclint>all,-missing</doclint>
+            <failOnWarnings>true</failOnWarnings>
+            <quiet>true</quiet>
+          </configuration>
+          <executions>
+            <execution>
+              <id>javadoc</id>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -328,8 +359,6 @@
                 <requireMavenVersion>
                   <version>[3.8.6,)</version>
                 </requireMavenVersion>
-                <dependencyConvergence />
-                <banDuplicatePomDependencyVersions />
               </rules>
             </configuration>
           </execution>
@@ -348,14 +377,6 @@
             <removeUnusedImports />
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -367,21 +388,8 @@
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Werror</arg>
             <arg>${doclint}</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
           </compilerArgs>
           <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
             <path>
               <groupId>org.jboss.logging</groupId>
               <artifactId>jboss-logging-processor</artifactId>
@@ -389,25 +397,6 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne ${error-prone.paths} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.supervised -XepOpt:NullAway:JSpecifyMode=true</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- tests pass null on purpose, and fail by themselves where it is wrong -->
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne ${error-prone.paths} ${error-prone.tests}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -427,49 +416,136 @@
           </properties>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-artifact-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <id>reproducible</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>check-buildplan</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- mvn verify -P checks: with the format check, and Error Prone on the tests -->
+    <!-- mvn verify -P checks: with Error Prone, NullAway, the format check, and the checks of the build itself -->
     <profile>
       <id>checks</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
       <properties>
-        <spotless.check.skip>false</spotless.check.skip>
-        <error-prone.tests>-Xep:NullAway:OFF</error-prone.tests>
+        <harness-tests.phase>test</harness-tests.phase>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dependencies</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <dependencyConvergence />
+                    <banDuplicatePomDependencyVersions />
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${error-prone.paths} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.supervised -XepOpt:NullAway:JSpecifyMode=true</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- tests pass null on purpose, and fail by themselves where it is wrong -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${error-prone.paths} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-artifact-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <id>reproducible</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check-buildplan</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- mvn verify -P all: every test, in the first servers too -->
     <profile>
       <id>all</id>
       <modules>
+        <module>benchmarks</module>
         <module>examples/order-service</module>
       </modules>
       <properties>
         <excludedGroups />
+        <slow-tests.phase>test</slow-tests.phase>
+        <server-tests.phase>integration-test</server-tests.phase>
+        <harness-tests.phase>test</harness-tests.phase>
         <simulation.percent>100</simulation.percent>
         <servers>weld-5,openwebbeans-4,wildfly</servers>
         <test.quiet>false</test.quiet>
       </properties>
     </profile>
+    <profile>
+      <id>benchmarks</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
     <!-- a module that only this needs, since it brings other products along -->
     <profile>
       <id>comparison</id>
       <modules>
+        <module>benchmarks</module>
         <module>benchmarks/comparison</module>
       </modules>
     </profile>
@@ -516,7 +592,36 @@
       </activation>
       <properties>
         <excludedGroups />
+        <slow-tests.phase>test</slow-tests.phase>
+        <server-tests.phase>integration-test</server-tests.phase>
+        <harness-tests.phase>test</harness-tests.phase>
       </properties>
+    </profile>
+    <!-- a server that is named runs -->
+    <profile>
+      <id>named-servers</id>
+      <activation>
+        <property>
+          <name>servers</name>
+        </property>
+      </activation>
+      <properties>
+        <server-tests.phase>integration-test</server-tests.phase>
+      </properties>
+    </profile>
+    <!-- mvn install -P library -pl bom,lock,junit -am: the jars for applications, with their sources and the Javadoc of the API -->
+    <profile>
+      <id>library</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- mvn deploy -P release: with the jars of sources and Javadoc, and a bill of materials (CycloneDX) -->
     <profile>
@@ -543,33 +648,9 @@
           </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <!-- what is missing in the api fails each build -->
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <quiet>true</quiet>
-            </configuration>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
@@ -579,11 +660,32 @@
       <id>quick-start</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <japicmp.skip>true</japicmp.skip>
         <folder />
       </properties>
       <build>
-        <defaultGoal>verify</defaultGoal>
+        <defaultGoal>compile</defaultGoal>
+        <plugins>
+          <plugin>
+            <!-- enforces nothing: it prints a line, also with -q -->
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>building</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <inherited>false</inherited>
+                <configuration>
+                  <rules>
+                    <evaluateBeanshell>
+                      <condition>print("Building Supervised. The quick start begins when it is compiled."); true</condition>
+                    </evaluateBeanshell>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- mvn -q -P order-service -pl examples/order-service -am: builds what it needs and runs the order service -->
@@ -620,6 +722,7 @@
       <properties>
         <test>ServerTest,OtherGridTest</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <server-tests.phase>integration-test</server-tests.phase>
       </properties>
     </profile>
     <!-- mvn verify -P weld6: the same tests on CDI 4.1 -->

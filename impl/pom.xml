@@ -233,6 +233,7 @@
           <execution>
             <!-- dozens of real nodes in one JVM: the serial collector would stop them all for longer than a lease lasts -->
             <id>nodes</id>
+            <phase>${slow-tests.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>
@@ -244,6 +245,7 @@
           <execution>
             <!-- in a JVM of their own: Lincheck instruments classes that all tests use, and looks into those of the JDK -->
             <id>interleavings</id>
+            <phase>${slow-tests.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>

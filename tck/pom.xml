@@ -152,18 +152,6 @@
         <version>3.11.0</version>
         <executions>
           <execution>
-            <!-- BuildProcess runs the previous build with the JGroups that it was released with -->
-            <id>previous-jgroups</id>
-            <goals>
-              <goal>get</goal>
-            </goals>
-            <phase>process-test-resources</phase>
-            <configuration>
-              <artifact>org.jgroups:jgroups:5.5.2.Final</artifact>
-              <transitive>false</transitive>
-            </configuration>
-          </execution>
-          <execution>
             <id>libraries</id>
             <goals>
               <goal>copy-dependencies</goal>
@@ -233,7 +221,7 @@
             <goals>
               <goal>test</goal>
             </goals>
-            <phase>integration-test</phase>
+            <phase>${server-tests.phase}</phase>
             <configuration>
               <includes>
                 <include>**/server/ServerTest.class</include>
@@ -261,7 +249,7 @@
             <goals>
               <goal>test</goal>
             </goals>
-            <phase>integration-test</phase>
+            <phase>${server-tests.phase}</phase>
             <configuration>
               <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
               <includes>

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Entities are created, listed, passivated and deleted from every node. */
+@Tag("nodes")
 class EntityLifecycleTest {
 
   private final TckCluster cluster = TckCluster.create();

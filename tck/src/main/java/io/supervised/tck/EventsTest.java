@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the nodes tell their observers. */
+@Tag("nodes")
 class EventsTest {
 
   private final TckCluster cluster = TckCluster.create();

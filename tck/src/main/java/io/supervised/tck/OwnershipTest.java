@@ -6,9 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each child runs on one node: which one, and what happens to it when nodes come and go. */
+@Tag("nodes")
 class OwnershipTest {
 
   private final TckCluster cluster = TckCluster.create();

@@ -30,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +188,7 @@ class CommandRunnerTest {
   }
 
   @Test
+  @Tag("slow")
   void https_needs_a_trusted_certificate_and_follows_its_renewal(@TempDir Path folder)
       throws Exception {
     PemFiles files = filesOfNewAuthority(folder);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -113,6 +114,7 @@ class PeerNetworkTest {
   }
 
   @Test
+  @Tag("slow")
   void an_address_is_free_as_soon_as_its_node_has_closed() throws IOException {
     start(here);
     for (int incarnation = 0; incarnation < 100; incarnation++) {

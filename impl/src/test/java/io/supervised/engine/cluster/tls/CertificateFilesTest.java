@@ -30,6 +30,7 @@ import org.wildfly.security.x500.X500;
 
 /** Certificates that an operator provides. */
 @Tag("proves:trust")
+@Tag("slow")
 class CertificateFilesTest {
 
   private static final TlsExchange GOOD = new TlsExchange("hello", "hello");

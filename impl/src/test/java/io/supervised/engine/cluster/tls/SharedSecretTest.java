@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Authentication between nodes with the same secret and with different ones. */
 @Tag("proves:trust")
+@Tag("slow")
 class SharedSecretTest {
 
   private static final String SECRET = "correct horse battery".replace(' ', '-');

@@ -17,10 +17,12 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recording of the JDK's Flight Recorder shows what two nodes of this JVM did. */
+@Tag("nodes")
 class FlightRecordingTest {
 
   private static final SupervisedBean PILOT =

@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * entries must be there after a graceful stop. {@code -Dstore.seed} and {@code -Dstore.writes} vary the workload.
  */
 @Tag("proves:store")
+@Tag("slow")
 class StoreFaultsTest {
 
   private static final long SEED = Long.getLong("store.seed", 7);

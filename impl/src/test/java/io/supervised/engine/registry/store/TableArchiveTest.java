@@ -58,6 +58,7 @@ class TableArchiveTest {
   }
 
   @Test
+  @Tag("slow")
   void a_released_table_is_indexed_although_its_migration_is_interrupted() throws Exception {
     migratesAndAnswers(database.source());
   }

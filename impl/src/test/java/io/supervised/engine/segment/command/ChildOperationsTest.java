@@ -46,6 +46,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 /** Starts, stops and finds children on real nodes in one JVM. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:operations")
+@Tag("nodes")
 class ChildOperationsTest {
 
   private final TestNodes nodes = new TestNodes("operations-test");
