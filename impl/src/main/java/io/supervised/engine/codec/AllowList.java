@@ -3,16 +3,13 @@ package io.supervised.engine.codec;
 import io.supervised.SupervisedException;
 import java.io.ObjectInputFilter;
 import java.lang.reflect.Type;
-import java.security.CodeSource;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which classes may be deserialized from another node: JDK values, collections and exceptions, the classes
@@ -65,8 +62,7 @@ public final class AllowList {
    */
   public AllowList withExceptionsInArchivesOf(Collection<Class<?>> supervisedTypes) {
     Set<String> locations = supervisedTypes.stream()
-        .map(AllowList::archive)
-        .filter(Objects::nonNull)
+        .flatMap(type -> Archives.of(type).stream())
         .collect(Collectors.toSet());
     return new AllowList(reached, patterns, locations, exceptions);
   }
@@ -87,13 +83,6 @@ public final class AllowList {
     Set<Class<?>> more = new HashSet<>(reached);
     more.addAll(SignatureClosure.ofNamed(named));
     return new AllowList(Set.copyOf(more), patterns, archives, exceptions);
-  }
-
-  private static @Nullable String archive(Class<?> type) {
-    CodeSource source = type.getProtectionDomain().getCodeSource();
-    return source == null || source.getLocation() == null
-        ? null
-        : source.getLocation().toString(); // URL.equals resolves host names
   }
 
   /** Whether {@link #of} accepts the text as a pattern: a class name, {@code com.acme.*} or {@code com.acme.**}. */
@@ -150,7 +139,7 @@ public final class AllowList {
   private boolean isExceptionInBeanArchive(Class<?> type) {
     return !archives.isEmpty()
         && Throwable.class.isAssignableFrom(type)
-        && archives.contains(archive(type));
+        && Archives.of(type).stream().anyMatch(archives::contains);
   }
 
   /** Whether a class is an exception of a Jakarta EE, MicroProfile or Quarkus Security API. */
