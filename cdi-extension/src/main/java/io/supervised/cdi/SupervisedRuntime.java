@@ -134,9 +134,10 @@ public final class SupervisedRuntime {
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(observerProblems);
     problems.addAll(config.problems());
-    // In a test without the database, transactional state is replicated like any other.
+    boolean testWithoutDatabase = settings.isMasked("supervised.store.data-source");
+    // In such a test, transactional state is replicated like any other.
     if (configuration.cluster().store().filter(Store::isShared).isEmpty()
-        && !settings.isMasked("supervised.store.data-source")) {
+        && !testWithoutDatabase) {
       configured.stream()
           .filter(SupervisedBean::hasTransactionalState)
           .forEach(
@@ -149,6 +150,9 @@ public final class SupervisedRuntime {
       ExtensionLog.LOG.noBeans();
     } else {
       deployment.warn(configured, configuration.calls().allowed(), calls.enforcesRoles());
+      if (!testWithoutDatabase) {
+        config.logProductionGaps(configuration);
+      }
     }
     supervisorNames = configuration.supervisors().keySet();
     createNode(configuration, container, loader);

@@ -34,7 +34,7 @@ final class NodeConfiguration implements ConfigSource, SettingsMask {
 
   /** Settings that refer to other machines, to credentials, or to resources of a server. */
   private static final Pattern PRODUCTION =
-      Pattern.compile("SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|EXECUTOR|NODES_ELIGIBLE)");
+      Pattern.compile("SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|DATA_SOURCE|EXECUTOR|NODES_ELIGIBLE)");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }</pre>
  *
  * <p>Nodes read the application's configuration, but ignore {@code supervised.transport.*}, {@code quorum.*}, {@code store.*}, {@code
- * admin.*}, {@code executor} and {@code nodes.eligible} unless {@link #settings()} has the key. A test therefore never opens the
+ * admin.*}, {@code data-source}, {@code executor} and {@code nodes.eligible} unless {@link #settings()} has the key. A test therefore never opens the
  * application's store. Settings that refer to an unset variable take their defaults.
  *
  * <p>A test fails at once if the container finds no supervised bean. In a Quarkus project, list the {@link #beans()} and turn off

@@ -133,6 +133,7 @@ class WarProjectTest {
         supervised.transport.secret=${UNSET_SECRET}
         supervised.node.labels=${UNSET_ZONE}
         supervised.quorum.size=2
+        supervised.data-source=jdbc/shop
         supervised.admin.port=${UNSET_PORT}
         supervised.executor=java:comp/DefaultManagedExecutorService
         supervised.call.deadline=PT1M

@@ -11,7 +11,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 300 to 329, and 1200 to 1299. */
+/** Ids 300 to 329, 1200 to 1299, and 7000 to 7019. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface ConfigLog extends BasicLogger {
 
@@ -72,4 +72,12 @@ interface ConfigLog extends BasicLogger {
       value =
           "The key '%s' in %s lacks its first letter and has no effect. Correct it, or save the file with LF or CRLF line ends")
   void truncatedKey(String key, String source);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(id = 7000, value = "The production set-up of this node is incomplete. Also set %s")
+  void productionIncomplete(String missing);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 7001, value = "This node is not set up for production. For that, set %s")
+  void notForProduction(String missing);
 }

@@ -40,6 +40,7 @@ public final class ConfigReader {
   /** The settings of this node. */
   public Configuration node() {
     keys.checkEncoding();
+    var unused = keys.dataSource(ProductionDefaults.KEY);
     Configuration defaults = Configuration.defaults();
     ClusterOptions cluster = defaults.cluster();
     Optional<String> name = keys.text("supervised.node.name", NAME_FORM, ConfigReader::isName);
@@ -164,6 +165,19 @@ public final class ConfigReader {
   /** Adds the settings that the admin endpoint shows. Called after all keys were read, since the values of unknown keys stay hidden. */
   public Configuration withSettings(Configuration node) {
     return node.admin().isEnabled() ? node.with(node.admin().withSettings(keys.given())) : node;
+  }
+
+  /** Logs the settings that a node lacks for production: as a warning if {@code supervised.data-source} shows that it is meant for that. */
+  public void logProductionGaps(Configuration node) {
+    String missing = String.join(", ", ProductionGaps.of(node));
+    if (missing.isEmpty()) {
+      return;
+    }
+    if (keys.raw(ProductionDefaults.KEY).isPresent()) {
+      ConfigLog.LOG.productionIncomplete(missing);
+    } else {
+      ConfigLog.LOG.notForProduction(missing);
+    }
   }
 
   /** Warns of each key under {@code supervised.*} that was never read. Called last. */

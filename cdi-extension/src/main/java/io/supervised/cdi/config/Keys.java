@@ -29,6 +29,7 @@ final class Keys {
   private final Settings settings;
   private final List<String> problems = new ArrayList<>();
   private final Set<String> known = new TreeSet<>();
+  private final ProductionDefaults production = new ProductionDefaults(this::configured);
 
   Keys(Settings settings) {
     this.settings = settings;
@@ -181,7 +182,21 @@ final class Keys {
         .toList();
   }
 
+  /** Reads the name of a data source. */
+  Optional<String> dataSource(String key) {
+    return text(key, "the JNDI name of a DataSource, or the name of its bean", Keys::isDataSourceName);
+  }
+
+  static boolean isDataSourceName(String text) {
+    return !text.isBlank() && !text.contains("\"");
+  }
+
+  /** The configured value of a key, or else the one that {@code supervised.data-source} implies. */
   Optional<String> raw(String key) {
+    return configured(key).or(() -> production.of(key));
+  }
+
+  private Optional<String> configured(String key) {
     boolean first = known.add(key);
     // a variable that was filled from a file may start with its byte-order mark
     Optional<String> value =

@@ -16,6 +16,8 @@ import java.util.OptionalInt;
 /** Reads {@code supervised.lease.*}, {@code supervised.quorum.*}, {@code supervised.takeover} and {@code supervised.partition}. */
 final class OwnershipReader {
 
+  static final String DATA_SOURCE = "supervised.quorum.data-source";
+
   private static final String QUORUM = "supervised.quorum.size";
   private static final String FORMAT_LEVEL = "supervised.cluster.format-level";
   private static final int MOST_PODS = 100;
@@ -115,7 +117,7 @@ final class OwnershipReader {
     String key = "supervised.quorum.tie-breaker";
     String kind =
         database.isPresent() ? keys.choice(key, "jdbc", "none") : keys.choice(key, "none", "jdbc");
-    String name = keys.raw("supervised.quorum.data-source").or(() -> database).orElse("");
+    String name = keys.raw(DATA_SOURCE).or(() -> database).orElse("");
     return kind.equals("jdbc")
         ? Optional.of(new JdbcTieBreaker(() -> dataSources.find(name), cluster, lease))
         : Optional.empty();

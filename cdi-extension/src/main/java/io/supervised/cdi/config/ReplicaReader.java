@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Reads the placement of copies in a partitioned registry. */
 record ReplicaReader(Keys keys) {
 
-  private static final String REGISTRY = "supervised.registry";
+  static final String REGISTRY = "supervised.registry";
   private static final String REPLICAS = "supervised.replicas";
   private static final int MAX_COPIES = 16;
 

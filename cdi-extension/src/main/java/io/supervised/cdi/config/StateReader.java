@@ -9,6 +9,8 @@ import java.util.Optional;
 /** Reads {@code supervised.state.*}, and the durability settings of each bean. */
 final class StateReader {
 
+  static final String DEFAULT_DURABILITY = "supervised.defaults.durability";
+
   private static final int SMALLEST = 1_024;
   private static final int LARGEST = 256 << 20;
   private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -30,17 +32,17 @@ final class StateReader {
 
   /** The bean's key overrides the annotation. The default for all beans applies if the annotation has its default value. */
   Durability durability(String bean, Durability annotated) {
-    Durability usual = durability("supervised.defaults.durability").orElse(Durability.HANDOFF);
+    Durability usual = durability(DEFAULT_DURABILITY).orElse(Durability.HANDOFF);
     return durability(of(bean, "durability"))
         .orElse(annotated == Durability.HANDOFF ? usual : annotated);
   }
 
   /** Whether the store is strict, while no key sets the durability of the bean. */
   boolean lacksDurabilityForStrictStore(String bean) {
-    return keys.raw("supervised.store.on-failure")
+    return keys.raw(StoreReader.ON_FAILURE)
             .filter("refuse"::equalsIgnoreCase)
             .isPresent()
-        && keys.raw("supervised.defaults.durability").isEmpty()
+        && keys.raw(DEFAULT_DURABILITY).isEmpty()
         && keys.raw(of(bean, "durability")).isEmpty();
   }
 

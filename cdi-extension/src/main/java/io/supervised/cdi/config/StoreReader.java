@@ -10,9 +10,9 @@ import java.util.Optional;
 /** Reads {@code supervised.store.*}. */
 final class StoreReader {
 
-  private static final String PATH = "supervised.store.path";
-  private static final String DATA_SOURCE = "supervised.store.data-source";
-  private static final String ON_FAILURE = "supervised.store.on-failure";
+  static final String PATH = "supervised.store.path";
+  static final String DATA_SOURCE = "supervised.store.data-source";
+  static final String ON_FAILURE = "supervised.store.on-failure";
 
   private final Keys keys;
   private final DataSourceLookup dataSources;
@@ -27,8 +27,7 @@ final class StoreReader {
     Optional<Path> path = keys.text(
             PATH, StorePath.FORM, text -> StorePath.parse(text).isPresent())
         .flatMap(StorePath::parse);
-    Optional<String> name = keys.text(
-        DATA_SOURCE, "the JNDI name of a DataSource, or the name of its bean", StoreReader::isBare);
+    Optional<String> name = keys.dataSource(DATA_SOURCE);
     boolean force = keys.flag("supervised.store.sync", false);
     if (path.isPresent() && name.isPresent()) {
       keys.problem(DATA_SOURCE, name.get(), "no value, since " + PATH + " is set");
@@ -54,9 +53,5 @@ final class StoreReader {
         "a duration from 100ms to 10m",
         FailurePolicy.DEFAULT.timeout());
     return new FailurePolicy(refuses, timeout);
-  }
-
-  private static boolean isBare(String text) {
-    return !text.contains("\"");
   }
 }

@@ -26,9 +26,9 @@ final class TransportReader {
 
   private static final Duration DEFAULT_TOLERANCE = Duration.ofSeconds(30);
   private static final String PORT = "supervised.transport.port";
-  private static final String DNS = "supervised.transport.dns";
+  static final String DNS = "supervised.transport.dns";
   private static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9._-]{1,253}");
-  private static final String HOSTS = "supervised.transport.hosts";
+  static final String HOSTS = "supervised.transport.hosts";
   private static final String BIND = "supervised.transport.bind-address";
   private static final String INSECURE = "supervised.transport.insecure";
   private static final int HIGHEST_PORT = 32_767 - NodePorts.LIFE_OFFSET;
@@ -52,10 +52,7 @@ final class TransportReader {
     Optional<String> bind = keys.raw(BIND);
     Optional<String> service = keys.text(DNS, "a host name", SERVICE.asMatchPredicate());
     boolean insecure = keys.flag(INSECURE, false);
-    Optional<String> source = keys.text(
-        DATA_SOURCE,
-        "the JNDI name of a DataSource, or the name of its bean",
-        name -> !name.isBlank() && !name.contains("\""));
+    Optional<String> source = keys.dataSource(DATA_SOURCE);
     if (source.isPresent()) {
       return database(
           new JdbcNodeTable(() -> dataSources.find(source.get()), cluster), bind, port, insecure);

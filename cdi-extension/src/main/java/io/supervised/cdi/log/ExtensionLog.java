@@ -147,7 +147,7 @@ public interface ExtensionLog extends BasicLogger {
   @Message(
       id = 114,
       value = "Data source '%s' was not found in JNDI or as a CDI bean. Check"
-          + " supervised.quorum.data-source and supervised.store.data-source")
+          + " supervised.data-source, and the other keys that end in data-source")
   IllegalStateException noDataSource(String name);
 
   @Message(

@@ -25,6 +25,9 @@ import javax.sql.DataSource;
  */
 public final class ApplicationDataSources implements DataSourceLookup {
 
+  /** TomEE binds a resource under its own name only for an application that declares a reference to it. */
+  private static final String TOMEE_RESOURCES = "java:openejb/Resource/";
+
   private final BeanManager container;
   private final ApplicationContexts contexts;
   private final Queue<ContainerObject<?>> held = new ConcurrentLinkedQueue<>();
@@ -43,7 +46,7 @@ public final class ApplicationDataSources implements DataSourceLookup {
 
   private DataSource lookUp(String name) {
     Optional<DataSource> named = name.isEmpty() ? Optional.empty() : inNaming(name);
-    return named.or(() -> inContainer(name)).orElseThrow(() -> ExtensionLog.LOG.noDataSource(name));
+    return named.or(() -> inContainer(name)).or(() -> inNaming(TOMEE_RESOURCES + name)).orElseThrow(() -> ExtensionLog.LOG.noDataSource(name));
   }
 
   /** Does not wait for a look-up that hangs. */

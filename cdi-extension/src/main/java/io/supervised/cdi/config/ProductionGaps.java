@@ -1,0 +1,36 @@
+package io.supervised.cdi.config;
+
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.options.Configuration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Compares a node's configuration with the recommended production set-up. */
+final class ProductionGaps {
+
+  private ProductionGaps() {}
+
+  /** The settings that the node lacks, each with its purpose. */
+  static List<String> of(Configuration node) {
+    ClusterOptions cluster = node.cluster();
+    List<String> missing = new ArrayList<>();
+    if (cluster.store().isEmpty()) {
+      missing.add(ProductionDefaults.KEY + " (state survives a full restart)");
+    } else if (!cluster.store().get().policy().refuses()) {
+      missing.add(StoreReader.ON_FAILURE + "=refuse (only stored changes are acknowledged)");
+    }
+    if (cluster.name().equals(Configuration.defaults().cluster().name())) {
+      missing.add("supervised.cluster.name (separates environments)");
+    }
+    if (cluster.credentials().isEmpty()) {
+      missing.add(CredentialsReader.SECRET + " (authenticates and encrypts)");
+    }
+    if (!node.admin().isEnabled()) {
+      missing.add("supervised.admin.port (status and backups)");
+    }
+    if (node.admin().token().isEmpty()) {
+      missing.add("supervised.admin.token (administrative commands)");
+    }
+    return missing;
+  }
+}

@@ -1,0 +1,102 @@
+package io.supervised.cdi.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.Durability;
+import io.supervised.cdi.LogBook;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProductionDefaultsTest {
+
+  private final Map<String, String> settings = new HashMap<>(
+      Map.of("supervised.data-source", "shop", "supervised.transport.bind-address", "127.0.0.1"));
+
+  private ClusterOptions cluster() {
+    ConfigReader reader = TestSettings.reader(settings);
+    ClusterOptions cluster = reader.node().cluster();
+    assertThat(reader.problems()).isEmpty();
+    return cluster;
+  }
+
+  private Durability durability() {
+    return TestSettings.reader(settings).durability("tally", Durability.HANDOFF);
+  }
+
+  @Test
+  void one_key_selects_database_discovery_a_strict_store_and_partitioned_durable_state() {
+    ClusterOptions cluster = cluster();
+    assertThat(cluster.discovery()).isInstanceOf(DatabaseDiscovery.class);
+    assertThat(cluster.distributed()).isTrue();
+    assertThat(cluster.store().orElseThrow().isShared()).isTrue();
+    assertThat(cluster.store().orElseThrow().policy().refuses()).isTrue();
+    assertThat(durability()).isEqualTo(Durability.EACH_CALL);
+  }
+
+  @Test
+  void specific_keys_and_their_alternatives_take_precedence() {
+    settings.putAll(Map.of(
+        "supervised.transport.hosts", "127.0.0.1",
+        "supervised.store.path", "data",
+        "supervised.store.on-failure", "continue",
+        "supervised.registry", "replicated",
+        "supervised.defaults.durability", "handoff"));
+    ClusterOptions cluster = cluster();
+    assertThat(cluster.discovery()).isInstanceOf(HostsDiscovery.class);
+    assertThat(cluster.distributed()).isFalse();
+    assertThat(cluster.store().orElseThrow().isShared()).isFalse();
+    assertThat(cluster.store().orElseThrow().policy().refuses()).isFalse();
+    assertThat(durability()).isEqualTo(Durability.HANDOFF);
+  }
+
+  @Test
+  void the_tie_breaker_follows_discovery_to_a_pool_of_its_own() {
+    settings.put("supervised.transport.data-source", "cluster");
+    Keys keys = new Keys(new TestSettings(settings));
+    assertThat(keys.raw("supervised.transport.data-source")).contains("cluster");
+    assertThat(keys.raw("supervised.quorum.data-source")).isEmpty();
+    assertThat(keys.raw("supervised.store.data-source")).contains("shop");
+  }
+
+  @Test
+  void an_invalid_name_is_one_problem_of_the_key_that_has_it() {
+    settings.put("supervised.data-source", "\"shop\"");
+    ConfigReader reader = TestSettings.reader(settings);
+    reader.node();
+    assertThat(reader.problems())
+        .singleElement()
+        .asString()
+        .contains("SUPV00300", "supervised.data-source");
+  }
+
+  @Test
+  void the_start_lists_what_production_still_needs() {
+    settings.put("supervised.cluster.name", "shop-production");
+    assertThat(gaps())
+        .singleElement()
+        .asString()
+        .contains("SUPV07000", "supervised.transport.secret", "supervised.admin.port")
+        .doesNotContain("supervised.cluster.name", "supervised.data-source");
+
+    settings.put("supervised.transport.secret", "0123456789abcdef0123456789abcdef");
+    settings.put("supervised.admin.port", "17700");
+    settings.put("supervised.admin.token", "0123456789abcdef0123456789abcdef");
+    assertThat(gaps()).isEmpty();
+
+    settings.clear();
+    assertThat(gaps()).singleElement().asString().contains("SUPV07001", "supervised.data-source");
+  }
+
+  private List<String> gaps() {
+    try (LogBook log = new LogBook("io.supervised.config")) {
+      ConfigReader reader = TestSettings.reader(settings);
+      reader.logProductionGaps(reader.node());
+      return log.lines();
+    }
+  }
+}
