@@ -1,12 +1,15 @@
 package io.supervised;
 
+import java.security.Principal;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user on whose behalf the current thread runs. Any bean can inject it. Thread-safe: each method answers for the calling thread.
  *
  * <p>During a call of a child, this is the user who made the call, on whichever node, also through other children. Elsewhere it is the user
- * that a call would carry. Timers, work loops and continuations of a stage have no caller. The user is always anonymous unless {@code
+ * that a call would carry. Timers, work loops and continuations of a stage have no caller, unless they use {@link #runAs(String, Set, Task)}. The user is always anonymous unless {@code
  * supervised.context.principal} or {@code supervised.context.enforce-roles} is {@code true}.
  */
 public interface CallerIdentity {
@@ -26,4 +29,114 @@ public interface CallerIdentity {
    * @return whether the user has the role and calls carry it
    */
   boolean isInRole(String role);
+
+  /**
+   * Runs a block as a user, who needs no login. Until the block ends, normally or not, this object reports that user, and the calls and
+   * reliable messages of this thread carry the name and exactly these roles. Blocks can be nested. Other threads, and the server's own security
+   * context, are not affected.
+   *
+   * <pre>{@code
+   * caller.runAs("billing", Set.of("clerk"), () -> orders.get(id).close());
+   * }</pre>
+   *
+   * @param name the user's name
+   * @param roles the user's roles
+   * @param task the block
+   * @param <X> the checked exception of the block
+   * @throws X if the block throws it
+   * @throws IllegalArgumentException if the name is blank
+   * @throws IllegalStateException if calls carry no user, since neither key is set
+   */
+  default <X extends Exception> void runAs(String name, Set<String> roles, Task<X> task) throws X {
+    callAs(name, roles, withResult(task));
+  }
+
+  /**
+   * As {@link #runAs(String, Set, Task)}, for a block with a result.
+   *
+   * @param name the user's name
+   * @param roles the user's roles
+   * @param work the block
+   * @param <V> the result
+   * @param <X> the checked exception of the block
+   * @return the result of the block
+   * @throws X if the block throws it
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default <V extends @Nullable Object, X extends Exception> V callAs(
+      String name, Set<String> roles, Work<V, X> work) throws X {
+    throw new UnsupportedOperationException("callAs");
+  }
+
+  /**
+   * As {@link #runAs(String, Set, Task)}, for the user of a Jakarta WebSocket session, with the roles that this user had at the handshake.
+   *
+   * <pre>{@code
+   * caller.runAs(session.getUserPrincipal(), () -> auctions.get(id).bid(amount));
+   * }</pre>
+   *
+   * @param user the session's principal; null for an anonymous user
+   * @param task the block
+   * @param <X> the checked exception of the block
+   * @throws X if the block throws it
+   * @throws IllegalArgumentException if the server has not authenticated a WebSocket handshake with this principal
+   */
+  default <X extends Exception> void runAs(@Nullable Principal user, Task<X> task) throws X {
+    callAs(user, withResult(task));
+  }
+
+  /**
+   * As {@link #runAs(Principal, Task)}, for a block with a result.
+   *
+   * @param user the session's principal; null for an anonymous user
+   * @param work the block
+   * @param <V> the result
+   * @param <X> the checked exception of the block
+   * @return the result of the block
+   * @throws X if the block throws it
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default <V extends @Nullable Object, X extends Exception> V callAs(
+      @Nullable Principal user, Work<V, X> work) throws X {
+    throw new UnsupportedOperationException("callAs");
+  }
+
+  private static <X extends Exception> Work<Boolean, X> withResult(Task<X> task) {
+    return () -> {
+      task.run();
+      return true;
+    };
+  }
+
+  /**
+   * A block without a result.
+   *
+   * @param <X> its checked exception
+   */
+  @FunctionalInterface
+  interface Task<X extends Exception> {
+    /**
+     * Runs the block.
+     *
+     * @throws X if it fails
+     */
+    void run() throws X;
+  }
+
+  /**
+   * A block with a result.
+   *
+   * @param <V> its result
+   * @param <X> its checked exception
+   */
+  @FunctionalInterface
+  interface Work<V extends @Nullable Object, X extends Exception> {
+    /**
+     * Runs the block.
+     *
+     * @return the result
+     * @throws X if it fails
+     */
+    V call() throws X;
+  }
 }

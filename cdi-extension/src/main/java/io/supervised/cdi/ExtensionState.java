@@ -25,8 +25,10 @@ import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import java.lang.annotation.Annotation;
+import java.security.Principal;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -131,6 +133,14 @@ final class ExtensionState {
   void validate(AfterDeploymentValidation event) {
     points.validate(container(), deployment.beans(), event::addDeploymentProblem);
     runtime.warnOfBypassedStubs();
+  }
+
+  void initializing() {
+    runtime.initializing();
+  }
+
+  void handshake(Principal user, Predicate<String> hasRole) {
+    runtime.handshake(user, hasRole);
   }
 
   /** Called once the application context is initialized. Observers of {@code Startup} run next, and prepare what children need. */

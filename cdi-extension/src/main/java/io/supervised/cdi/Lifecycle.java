@@ -30,6 +30,14 @@ public class Lifecycle {
     this.extension = extension;
   }
 
+  /** Half of the minimum priority, since containers may compare priorities by subtraction. */
+  public void prepare(
+      @Observes @Priority(Integer.MIN_VALUE / 2) @Initialized(ApplicationScoped.class) Object any) {
+    if (extension != null) {
+      extension.initializing();
+    }
+  }
+
   public void start(
       @Observes @Priority(LIBRARY_AFTER + 900) @Initialized(ApplicationScoped.class) Object any) {
     if (extension != null) {

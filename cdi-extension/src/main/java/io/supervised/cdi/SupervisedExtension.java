@@ -30,6 +30,8 @@ import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
+import java.security.Principal;
+import java.util.function.Predicate;
 
 /** Observes the lifecycle events of the container, and delegates each step. */
 public class SupervisedExtension implements Extension, ApplicationEvents.Forwarder {
@@ -116,6 +118,16 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
 
   public void end(@Observes BeforeShutdown event) {
     state.stop();
+  }
+
+  /** For {@link HandshakeFilter}. */
+  public void handshake(Principal user, Predicate<String> hasRole) {
+    state.handshake(user, hasRole);
+  }
+
+  /** For {@link Lifecycle}. */
+  public void initializing() {
+    state.initializing();
   }
 
   /** For {@link Lifecycle}. */

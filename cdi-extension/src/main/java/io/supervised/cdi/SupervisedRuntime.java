@@ -15,14 +15,15 @@ import io.supervised.cdi.inject.SupervisorPoints;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.ApplicationDataSources;
+import io.supervised.cdi.server.ServerDependencies;
 import io.supervised.cdi.server.ServerExecutors;
 import io.supervised.cdi.telemetry.Telemetry;
+import io.supervised.cdi.transaction.PersistenceUnits;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.registry.store.Store;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -30,18 +31,21 @@ import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The supervised beans and the node of one application, in any container. The portable extension or the Quarkus extension reports beans
- * and injection points, and then calls {@link #configure}, {@link #initialized}, {@link #start} and {@link #stop}.
+ * and injection points, and then calls {@link #configure}, {@link #initializing}, {@link #initialized}, {@link #start} and {@link #stop}.
  */
 public final class SupervisedRuntime {
 
@@ -54,6 +58,7 @@ public final class SupervisedRuntime {
   private final ApplicationEvents events = new ApplicationEvents(this::supervisor, frames);
   private final List<String> observerProblems = new CopyOnWriteArrayList<>();
   private final ApplicationContexts contexts = new ApplicationContexts();
+  private final ServerDependencies dependencies = new ServerDependencies();
   private final Map<Class<?>, SupervisedBean> beans = new ConcurrentHashMap<>();
   private final Map<Class<?>, Object> stubs = new ConcurrentHashMap<>();
   private @Nullable ApplicationDataSources dataSources;
@@ -61,6 +66,8 @@ public final class SupervisedRuntime {
   private @Nullable ContainerNode node;
   private @Nullable Telemetry telemetry;
   private List<SupervisedBean> configured = List.of();
+  private List<String> serverResources = List.of();
+  private @Nullable ClassLoader application;
   private Set<String> supervisorNames = Set.of();
 
   public SupervisedRuntime(ContainerAdapter adapter) {
@@ -121,7 +128,7 @@ public final class SupervisedRuntime {
     Settings settings = Settings.of(loader);
     ConfigReader config = new ConfigReader(settings, sources, new ServerExecutors(contexts));
     Configuration configuration = config.node();
-    calls = new CallContexts(config.context(), container, deployment.types());
+    calls = new CallContexts(config.context(), container, deployment.types(), contexts);
     Consumer<SupervisedBean> stubbed = bean -> beans.put(bean.type(), bean);
     configured = deployment.configured(config, container, frames, contexts, calls, stubbed);
     configured.forEach(stubbed);
@@ -135,13 +142,15 @@ public final class SupervisedRuntime {
     problems.addAll(observerProblems);
     problems.addAll(config.problems());
     boolean testWithoutDatabase = settings.isMasked("supervised.store.data-source");
-    // In such a test, transactional state is replicated like any other.
-    if (configuration.cluster().store().filter(Store::isShared).isEmpty()
-        && !testWithoutDatabase) {
-      configured.stream()
-          .filter(SupervisedBean::hasTransactionalState)
-          .forEach(
-              bean -> problems.add(ExtensionLog.LOG.noDatabaseStore(bean.type().getName())));
+    List<String> transactional = configured.stream()
+        .filter(SupervisedBean::hasTransactionalState)
+        .map(bean -> bean.type().getName())
+        .toList();
+    Optional<String> store = config.storeDataSource();
+    if (store.isPresent()) {
+      PersistenceUnits.warnOfSeparateStore(loader, store.get(), transactional);
+    } else if (!testWithoutDatabase) { // there, transactional state is replicated like any other
+      transactional.forEach(bean -> problems.add(ExtensionLog.LOG.noDatabaseStore(bean)));
     }
     if (!problems.isEmpty()) {
       errors.accept(
@@ -154,6 +163,8 @@ public final class SupervisedRuntime {
         config.logProductionGaps(configuration);
       }
     }
+    serverResources = config.serverResources();
+    application = loader;
     supervisorNames = configuration.supervisors().keySet();
     createNode(configuration, container, loader);
   }
@@ -189,9 +200,14 @@ public final class SupervisedRuntime {
     stubUsers.warn(deployment::isSupervised);
   }
 
+  /** Called on a thread of the application, before its own startup observers. From now on, the calls of other threads wait for the node. */
+  public void initializing() {
+    contexts.capture();
+  }
+
   /** Called on a thread of the application, once its beans can be used. */
   public void initialized() {
-    contexts.capture();
+    dependencies.declare(requireNonNull(application), serverResources, this::stop);
     requireNonNull(calls).start();
     if (telemetry != null) {
       telemetry.begin(supervisor());
@@ -204,11 +220,17 @@ public final class SupervisedRuntime {
   }
 
   public void start() {
-    node().start();
+    try {
+      node().start();
+    } catch (RuntimeException | Error failed) {
+      dependencies
+          .release(); // a server does not always stop an application that has failed to start
+      throw failed;
+    }
   }
 
   /** Also called when the deployment failed before there was a node. */
-  public void stop() {
+  public synchronized void stop() {
     if (telemetry != null) {
       telemetry.end();
     }
@@ -218,6 +240,7 @@ public final class SupervisedRuntime {
     if (dataSources != null) {
       dataSources.release();
     }
+    dependencies.release();
   }
 
   public ClusterSupervisor supervisor() {
@@ -234,6 +257,10 @@ public final class SupervisedRuntime {
 
   public CallerIdentity callerIdentity() {
     return requireNonNull(calls).identity();
+  }
+
+  void handshake(Principal user, Predicate<String> hasRole) {
+    requireNonNull(calls).rememberHandshake(user, hasRole);
   }
 
   public ChildContext childContext() {

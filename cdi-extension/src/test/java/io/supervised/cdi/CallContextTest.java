@@ -332,6 +332,20 @@ class CallContextTest {
   }
 
   @Test
+  void a_block_replaces_the_user_of_the_request_until_it_ends() {
+    CallerIdentity caller = here.get(CallerIdentity.class);
+    here.get(Login.class).as("bob");
+    for (Child<Desk> desk : List.of(local, remote)) {
+      caller.runAs("billing", Set.of("manager", "auditor"), () -> {
+        desk.run(Desk::refund);
+        assertThat(desk.proxy().contextOf(desk == local ? remote : local))
+            .isEqualTo("billing billing true acme r-1");
+      });
+      assertThatThrownBy(() -> desk.run(Desk::refund)).isInstanceOf(CallDeniedException.class);
+    }
+  }
+
+  @Test
   void a_failing_propagator_fails_the_call_without_a_crash() {
     Map.of("unreadable", "SUPV02822", "unknown", "SUPV02823", "x".repeat(20_000), "SUPV02825")
         .forEach((tenant, id) -> {

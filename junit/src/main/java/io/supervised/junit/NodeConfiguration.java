@@ -33,8 +33,8 @@ final class NodeConfiguration implements ConfigSource, SettingsMask {
   private static final int BEFORE_SYSTEM_PROPERTIES = 1_000;
 
   /** Settings that refer to other machines, to credentials, or to resources of a server. */
-  private static final Pattern PRODUCTION =
-      Pattern.compile("SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|DATA_SOURCE|EXECUTOR|NODES_ELIGIBLE)");
+  private static final Pattern PRODUCTION = Pattern.compile(
+      "SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|DATA_SOURCE|EXECUTOR|NODES_ELIGIBLE)");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
 

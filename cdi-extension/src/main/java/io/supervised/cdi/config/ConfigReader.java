@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The single entry point to the configuration under {@code supervised.*}. */
 public final class ConfigReader {
@@ -80,6 +81,23 @@ public final class ConfigReader {
   /** The context that calls carry. */
   public ContextOptions context() {
     return ContextOptions.read(keys);
+  }
+
+  /** The names of the data sources and of the executor that the node uses. */
+  public List<String> serverResources() {
+    return Stream.of(
+            StoreReader.DATA_SOURCE,
+            TransportReader.DATA_SOURCE,
+            OwnershipReader.DATA_SOURCE,
+            SupervisionReader.EXECUTOR)
+        .flatMap(key -> keys.raw(key).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The name of the store's data source, if it has one. */
+  public Optional<String> storeDataSource() {
+    return keys.raw(StoreReader.DATA_SOURCE);
   }
 
   /** The value of a key that the application has chosen. */

@@ -184,7 +184,8 @@ final class Keys {
 
   /** Reads the name of a data source. */
   Optional<String> dataSource(String key) {
-    return text(key, "the JNDI name of a DataSource, or the name of its bean", Keys::isDataSourceName);
+    return text(
+        key, "the JNDI name of a DataSource, or the name of its bean", Keys::isDataSourceName);
   }
 
   static boolean isDataSourceName(String text) {

@@ -31,7 +31,8 @@ record ProductionDefaults(Function<String, Optional<String>> configured) {
   }
 
   private Optional<String> sourceUnless(String... alternatives) {
-    return source().filter(name -> Stream.of(alternatives).map(configured).allMatch(Optional::isEmpty));
+    return source()
+        .filter(name -> Stream.of(alternatives).map(configured).allMatch(Optional::isEmpty));
   }
 
   /** An invalid name is reported once, for the key that the application has written. */

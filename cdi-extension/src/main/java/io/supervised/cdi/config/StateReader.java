@@ -39,9 +39,7 @@ final class StateReader {
 
   /** Whether the store is strict, while no key sets the durability of the bean. */
   boolean lacksDurabilityForStrictStore(String bean) {
-    return keys.raw(StoreReader.ON_FAILURE)
-            .filter("refuse"::equalsIgnoreCase)
-            .isPresent()
+    return keys.raw(StoreReader.ON_FAILURE).filter("refuse"::equalsIgnoreCase).isPresent()
         && keys.raw(DEFAULT_DURABILITY).isEmpty()
         && keys.raw(of(bean, "durability")).isEmpty();
   }

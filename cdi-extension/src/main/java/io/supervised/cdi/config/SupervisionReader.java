@@ -25,7 +25,7 @@ final class SupervisionReader {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final String UP_TO_A_DAY = "a duration from 1ms to 24h";
   private static final String UP_TO_A_YEAR = "a positive duration of at most 365d";
-  private static final String EXECUTOR = "supervised.executor";
+  static final String EXECUTOR = "supervised.executor";
   private static final String OFF = "off";
   private static final String UNLIMITED = "unlimited";
   private static final int MOST_RESTARTS = 1_000;

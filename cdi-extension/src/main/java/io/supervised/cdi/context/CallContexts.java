@@ -2,6 +2,7 @@ package io.supervised.cdi.context;
 
 import io.supervised.CallerIdentity;
 import io.supervised.cdi.config.ContextOptions;
+import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -14,11 +15,12 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.security.Principal;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,8 @@ public final class CallContexts {
   private final BeanManager container;
   private final Collection<Class<?>> beans;
   private final RequestContexts requests;
+  private final ApplicationContexts contexts;
+  private final ThreadIdentity user = new ThreadIdentity(() -> participants().users());
   private final RoleRules rules = new RoleRules();
 
   @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
@@ -52,7 +56,12 @@ public final class CallContexts {
 
   private volatile @Nullable Participants participants;
 
-  public CallContexts(ContextOptions options, BeanManager container, Collection<Class<?>> beans) {
+  public CallContexts(
+      ContextOptions options,
+      BeanManager container,
+      Collection<Class<?>> beans,
+      ApplicationContexts contexts) {
+    this.contexts = contexts;
     this.options = options;
     this.container = container;
     this.beans = beans;
@@ -99,7 +108,7 @@ public final class CallContexts {
     Set<String> roles = Stream.concat(
             options.roles().stream(), beans.stream().flatMap(RoleRules::rolesOf))
         .collect(Collectors.toSet());
-    return new Participants(propagators, new IdentityLookup(all, roles));
+    return new Participants(propagators, new IdentityLookup(all, roles, contexts::areApplied));
   }
 
   /** Runs a method of a child, with the caller's values if it is the called method rather than a callback or a timer. */
@@ -114,31 +123,17 @@ public final class CallContexts {
 
   /** A view of the user of whichever thread asks. */
   public CallerIdentity identity() {
-    return new CallerIdentity() {
-      @Override
-      public Optional<String> name() {
-        return currentIdentity().name();
-      }
-
-      @Override
-      public boolean isInRole(String role) {
-        return currentIdentity().isInRole(role);
-      }
-    };
+    return user;
   }
 
   /** The roles of {@link #identity} that calls carry. */
   public Set<String> currentRoles() {
-    return Set.copyOf(currentIdentity().roles());
+    return Set.copyOf(user.current().roles());
   }
 
-  private Identity currentIdentity() {
-    IdentityLookup users = participants().users();
-    if (users == null) {
-      return Identity.ANONYMOUS;
-    }
-    Call call = current.get();
-    return call == null ? users.current() : call.context().identity();
+  /** Records the roles of a user who opens a WebSocket. */
+  public void rememberHandshake(Principal principal, Predicate<String> hasRole) {
+    user.rememberHandshake(principal, hasRole);
   }
 
   /** Makes the {@code Principal} that a bean injects name the caller, if calls carry one. */
@@ -170,7 +165,7 @@ public final class CallContexts {
       if (RegistrarNames.isRegistrar(child) || participants().isEmpty()) {
         return trace;
       }
-      return new CallContext(currentIdentity(), participants().propagators().capture(), trace)
+      return new CallContext(user.current(), participants().propagators().capture(), trace)
           .encode();
     }
 
@@ -186,7 +181,9 @@ public final class CallContexts {
       ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
       Call outer = current.get();
       current.set(new Call(method, context));
+      Runnable restoreUser = user.actAs(context.identity());
       return () -> {
+        restoreUser.run();
         current.set(outer);
         trace.close();
       };

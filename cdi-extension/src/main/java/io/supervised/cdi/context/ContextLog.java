@@ -12,7 +12,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 2820 to 2839. */
+/** Ids 2820 to 2839, and 7060 to 7079. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface ContextLog extends BasicLogger {
 
@@ -65,4 +65,22 @@ interface ContextLog extends BasicLogger {
       value =
           "The application has several IdentitySource beans. Keep one, or make one an enabled @Alternative")
   StartupException ambiguousIdentity();
+
+  @Message(
+      id = 7060,
+      value =
+          "The block did not run, because calls carry no user. Set supervised.context.principal=true")
+  IllegalStateException principalNotCarried();
+
+  @Message(
+      id = 7061,
+      value = "The block did not run, because the user's name is blank. Pass a name")
+  IllegalArgumentException blankUser();
+
+  @Message(
+      id = 7062,
+      value =
+          "The block did not run, because the principal '%s' does not come from a WebSocket handshake"
+              + " that the server has authenticated. Pass Session.getUserPrincipal(), or a name and roles")
+  IllegalArgumentException noHandshake(String name);
 }

@@ -1,6 +1,7 @@
 package io.supervised.cdi.context;
 
 import io.supervised.spi.IdentitySource;
+import jakarta.ejb.EJBContext;
 import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.enterprise.inject.Instance;
 import jakarta.security.enterprise.SecurityContext;
@@ -10,17 +11,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the user of the current thread: from the application's {@link IdentitySource}, or else from the container. Thread-safe. */
 final class IdentityLookup {
 
+  /** The names that WildFly, GlassFish and Payara, WebLogic, Open Liberty and TomEE give a caller without a login. */
+  private static final Pattern NOBODY =
+      Pattern.compile("<?anonymous>?|unauthenticated|guest", Pattern.CASE_INSENSITIVE);
+
   private final List<IdentitySource> sources = new ArrayList<>();
   private final Set<String> roles;
+  private final BooleanSupplier hasNoCaller;
 
-  IdentityLookup(Instance<Object> beans, Set<String> roles) {
+  /**
+   * Finds the sources.
+   *
+   * @param inNodeContexts whether the thread has the contexts that the node has captured, whose user is whoever deployed the application
+   */
+  IdentityLookup(Instance<Object> beans, Set<String> roles, BooleanSupplier inNodeContexts) {
     this.roles = roles;
     Instance<IdentitySource> custom = beans.select(IdentitySource.class);
     if (custom.isAmbiguous()) {
@@ -28,9 +44,12 @@ final class IdentityLookup {
     }
     if (custom.isResolvable()) {
       sources.add(custom.get());
+      hasNoCaller = () -> false;
     } else {
       addIfAvailable(() -> Servlet.source(beans));
       addIfAvailable(() -> JakartaSecurity.source(beans));
+      addIfAvailable(() -> Optional.of(Ejb.source()));
+      hasNoCaller = inNodeContexts;
     }
   }
 
@@ -46,13 +65,20 @@ final class IdentityLookup {
     }
   }
 
+  Identity identityOf(String name, Predicate<String> hasRole) {
+    return new Identity(
+        Optional.of(name), roles.stream().filter(hasRole).collect(Collectors.toSet()));
+  }
+
   Identity current() {
+    if (hasNoCaller.getAsBoolean()) {
+      return Identity.ANONYMOUS;
+    }
     try {
       for (IdentitySource source : sources) {
         Optional<String> name = source.name();
         if (name.isPresent()) {
-          return new Identity(
-              name, roles.stream().filter(source::isInRole).collect(Collectors.toSet()));
+          return identityOf(name.get(), source::isInRole);
         }
       }
       return Identity.ANONYMOUS;
@@ -75,12 +101,36 @@ final class IdentityLookup {
   private static final class JakartaSecurity {
     static Optional<ContainerSource> source(Instance<Object> beans) {
       return bean(beans, SecurityContext.class)
-          .map(security ->
-              new ContainerSource(security::getCallerPrincipal, security::isCallerInRole));
+          .map(security -> new ContainerSource(
+              () -> loggedIn(security.getCallerPrincipal()), security::isCallerInRole));
     }
   }
 
-  private record ContainerSource(Supplier<Principal> principal, Predicate<String> roles)
+  /** See {@link Servlet}. An application without Jakarta Security has only this view of the caller of a session bean. */
+  private static final class Ejb {
+    static ContainerSource source() {
+      Supplier<EJBContext> context = Ejb::context;
+      return new ContainerSource(
+          () -> loggedIn(context.get().getCallerPrincipal()),
+          role -> context.get().isCallerInRole(role));
+    }
+
+    @SuppressWarnings("BanJNDI") // the name is a constant of the specification
+    private static EJBContext context() {
+      try {
+        return InitialContext.doLookup("java:comp/EJBContext");
+      } catch (NamingException outsideSessionBean) {
+        throw new IllegalStateException(outsideSessionBean);
+      }
+    }
+  }
+
+  /** Only a servlet request reliably has no principal without a login. The other APIs may return a placeholder. */
+  private static @Nullable Principal loggedIn(@Nullable Principal principal) {
+    return principal == null || NOBODY.matcher(principal.getName()).matches() ? null : principal;
+  }
+
+  private record ContainerSource(Supplier<@Nullable Principal> principal, Predicate<String> roles)
       implements IdentitySource {
 
     @Override
@@ -95,7 +145,12 @@ final class IdentityLookup {
 
     @Override
     public boolean isInRole(String role) {
-      return roles.test(role);
+      try {
+        return roles.test(role);
+      } catch (IllegalStateException undeclared) { // by the session bean that is running
+        ContextLog.LOG.debugf(undeclared, "The container cannot test the role '%s'", role);
+        return false;
+      }
     }
   }
 }

@@ -24,6 +24,7 @@ import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.UserTransaction;
 import java.lang.annotation.Annotation;
 import java.util.Comparator;
 import javax.sql.DataSource;
@@ -50,6 +51,7 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
   void retain(
       Instance<RequestContextController> requests,
       Instance<TransactionSynchronizationRegistry> transactions,
+      Instance<UserTransaction> userTransaction,
       Instance<Supervisor> supervisor,
       Instance<ClusterSupervisor> engine,
       Instance<IdentitySource> users,
@@ -98,6 +100,7 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
 
   /** Lets the application's startup observers call children. */
   void prepare(@Observes @Priority(Integer.MIN_VALUE) Startup event) {
+    runtime().initializing();
     runtime().initialized();
     runtime().startWhenNeeded();
   }

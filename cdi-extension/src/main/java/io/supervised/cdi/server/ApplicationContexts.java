@@ -14,10 +14,18 @@ public final class ApplicationContexts implements Executor {
 
   private volatile @Nullable Executor contextual;
 
-  /** Captures the contexts of the current thread, which must belong to the application. */
+  @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
+  private final ThreadLocal<@Nullable Boolean> applied = new ThreadLocal<>();
+
+  /**
+   * Captures the contexts of the current thread, which must belong to the application, unless they are known. Called before the application's
+   * own observers: all copies would share the state that these leave in the contexts.
+   */
   public void capture() {
     try {
-      contextual = ServerContexts.ofThisThread().orElse(null);
+      if (contextual == null) {
+        contextual = ServerContexts.ofThisThread().orElse(null);
+      }
     } catch (LinkageError noConcurrency) {
       ExtensionLog.LOG.trace("thread contexts are not propagated", noConcurrency);
     }
@@ -25,6 +33,24 @@ public final class ApplicationContexts implements Executor {
 
   public boolean areCaptured() {
     return contextual != null;
+  }
+
+  /** Whether the current thread runs work of the node, rather than a request of a user. */
+  public boolean areApplied() {
+    return applied.get() != null;
+  }
+
+  /** Wraps a task that inherits these contexts on another thread, so that {@link #areApplied} is true there. */
+  Runnable inherited(Runnable task) {
+    return () -> {
+      Boolean outer = applied.get();
+      applied.set(true);
+      try {
+        task.run();
+      } finally {
+        applied.set(outer);
+      }
+    };
   }
 
   /** Runs a task on this thread. */
@@ -41,18 +67,20 @@ public final class ApplicationContexts implements Executor {
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {
     Executor executor = contextual;
-    if (executor == null) {
-      return work.call();
-    }
     Attempt<V> attempt = new Attempt<>(work);
+    Runnable task = inherited(attempt);
     try {
-      executor.execute(attempt);
+      if (executor != null) {
+        executor.execute(task);
+      }
     } catch (IllegalStateException notRunning) {
       // a server may refuse its contexts while it deploys or undeploys an application
-      if (!attempt.begun) {
-        return work.call();
+      if (attempt.begun) {
+        throw notRunning;
       }
-      throw notRunning;
+    }
+    if (!attempt.begun) {
+      task.run();
     }
     return attempt.outcome();
   }

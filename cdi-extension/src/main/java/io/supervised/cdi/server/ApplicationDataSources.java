@@ -46,7 +46,10 @@ public final class ApplicationDataSources implements DataSourceLookup {
 
   private DataSource lookUp(String name) {
     Optional<DataSource> named = name.isEmpty() ? Optional.empty() : inNaming(name);
-    return named.or(() -> inContainer(name)).or(() -> inNaming(TOMEE_RESOURCES + name)).orElseThrow(() -> ExtensionLog.LOG.noDataSource(name));
+    return named
+        .or(() -> inContainer(name))
+        .or(() -> inNaming(TOMEE_RESOURCES + name))
+        .orElseThrow(() -> ExtensionLog.LOG.noDataSource(name));
   }
 
   /** Does not wait for a look-up that hangs. */

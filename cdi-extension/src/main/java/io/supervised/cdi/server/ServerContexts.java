@@ -18,19 +18,36 @@ final class ServerContexts {
   private ServerContexts() {}
 
   /**
-   * Returns an executor that runs tasks on its caller's thread, in the contexts that the current thread has at this point; empty if the
-   * server has no context service.
+   * Returns an executor that runs tasks on its caller's thread, each in its own copy of the contexts that the current thread has at this
+   * point; empty if the server has no context service.
    */
   @SuppressWarnings("BanJNDI") // the name is a constant of the specification
   static Optional<Executor> ofThisThread() {
     try {
       return new InitialContext().lookup(NAME) instanceof ContextService service
-          ? Optional.of(service.createContextualProxy((Executor) Runnable::run, Executor.class))
+          ? Optional.of(copying(service))
           : Optional.empty();
     } catch (NamingException | RuntimeException notThere) {
       ExtensionLog.LOG.tracef(notThere, "no %s", NAME);
       return Optional.empty();
     }
+  }
+
+  /**
+   * No task runs in the original, because a server may keep state in a contextual proxy. Payara keeps the entity managers there that are used
+   * outside transactions, and closes them after each invocation.
+   */
+  private static Executor copying(ContextService service) {
+    Executor original = capture(service);
+    return task -> {
+      Executor[] copy = new Executor[1];
+      original.execute(() -> copy[0] = capture(service));
+      copy[0].execute(task);
+    };
+  }
+
+  private static Executor capture(ContextService service) {
+    return service.createContextualProxy((Executor) Runnable::run, Executor.class);
   }
 
   /** Marks a task as long-running for its executor. */

@@ -13,9 +13,9 @@ import javax.naming.NamingException;
  */
 public final class ServerExecutors implements ExecutorLookup {
 
-  private final Executor contexts;
+  private final ApplicationContexts contexts;
 
-  public ServerExecutors(Executor contexts) {
+  public ServerExecutors(ApplicationContexts contexts) {
     this.contexts = contexts;
   }
 
@@ -36,8 +36,8 @@ public final class ServerExecutors implements ExecutorLookup {
   private ServerExecutor serverExecutor(String name, Executor executor) {
     return new ServerExecutor(
         name,
-        task -> contexts.execute(() -> executor.execute(task)),
-        loop -> contexts.execute(() -> executor.execute(marked(loop))));
+        task -> contexts.execute(() -> executor.execute(contexts.inherited(task))),
+        loop -> contexts.execute(() -> executor.execute(marked(contexts.inherited(loop)))));
   }
 
   private static Runnable marked(Runnable loop) {

@@ -2,17 +2,21 @@ package io.supervised.cdi.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.cdi.TestNaming;
 import io.supervised.engine.testing.WithoutLibrary;
+import jakarta.ejb.EJBContext;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
+import jakarta.inject.Singleton;
 import jakarta.security.enterprise.SecurityContext;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.security.Principal;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,23 +24,64 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IdentityLookupTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"jakarta.servlet.", "jakarta.security."})
+  @ValueSource(strings = {"jakarta.servlet.", "jakarta.security.", "jakarta.ejb."})
   void the_security_apis_are_optional(String missing) throws Exception {
     Class<?> type = new WithoutLibrary(missing, "io.supervised.cdi.context.")
         .loadClass(IdentityLookup.class.getName());
-    Constructor<?> constructor = type.getDeclaredConstructor(Instance.class, Set.class);
+    Constructor<?> constructor =
+        type.getDeclaredConstructor(Instance.class, Set.class, BooleanSupplier.class);
     constructor.setAccessible(true);
     try (SeContainer container = start()) {
-      assertThat(constructor.newInstance(container, Set.of())).isInstanceOf(type);
+      assertThat(constructor.newInstance(container, Set.of(), (BooleanSupplier) () -> false))
+          .isInstanceOf(type);
     }
   }
 
   @Test
   void jakarta_security_supplies_the_user_outside_a_servlet_request() {
     try (SeContainer container = start()) {
-      assertThat(new IdentityLookup(container, Set.of("clerk", "manager")).current())
+      assertThat(new IdentityLookup(container, Set.of("clerk", "manager"), () -> false).current())
           .isEqualTo(new Identity(Optional.of("ada"), Set.of("manager")));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"anonymous", "ANONYMOUS", "UNAUTHENTICATED", "guest"})
+  void the_placeholder_of_a_server_is_no_login(String placeholder) {
+    try (SeContainer container = start()) {
+      container.select(Security.class).get().user = placeholder;
+      assertThat(new IdentityLookup(container, Set.of("manager"), () -> false).current())
+          .isEqualTo(Identity.ANONYMOUS);
+    }
+  }
+
+  @Test
+  void timers_do_not_inherit_the_user_who_deployed_the_application() {
+    try (SeContainer container = start()) {
+      assertThat(new IdentityLookup(container, Set.of("manager"), () -> true).current())
+          .isEqualTo(Identity.ANONYMOUS);
+    }
+  }
+
+  @Test
+  void a_session_bean_supplies_its_caller() {
+    TestNaming.begin();
+    try (SeContainer container = start()) {
+      container.select(Security.class).get().user = "anonymous";
+      TestNaming.bind("java:comp/EJBContext", withCaller(EJBContext.class, () -> "bob"));
+      assertThat(new IdentityLookup(container, Set.of("clerk", "manager"), () -> false).current())
+          .isEqualTo(new Identity(Optional.of("bob"), Set.of("manager")));
+    } finally {
+      TestNaming.end();
+    }
+  }
+
+  private static <T> T withCaller(Class<T> api, Principal manager) {
+    return api.cast(Proxy.newProxyInstance(
+        api.getClassLoader(),
+        new Class<?>[] {api},
+        (proxy, method, arguments) ->
+            arguments == null ? manager : arguments[0].equals("manager")));
   }
 
   private static SeContainer start() {
@@ -46,14 +91,13 @@ class IdentityLookupTest {
         .initialize();
   }
 
+  @Singleton
   static class Security {
+    String user = "ada";
+
     @Produces
     SecurityContext context() {
-      Principal ada = () -> "ada";
-      return (SecurityContext) Proxy.newProxyInstance(
-          getClass().getClassLoader(),
-          new Class<?>[] {SecurityContext.class},
-          (proxy, method, arguments) -> arguments == null ? ada : arguments[0].equals("manager"));
+      return withCaller(SecurityContext.class, () -> user);
     }
   }
 }

@@ -48,6 +48,8 @@ final class Archives {
     for (int left = type.getName().split("\\.", -1).length; left > 0 && end > 0; left--) {
       end = text.lastIndexOf('/', end - 1);
     }
-    return end < 0 ? text : RELEASE_DIRECTORY.matcher(text.substring(0, end + 1)).replaceFirst("");
+    return end < 0
+        ? text
+        : RELEASE_DIRECTORY.matcher(text.substring(0, end + 1)).replaceFirst("");
   }
 }

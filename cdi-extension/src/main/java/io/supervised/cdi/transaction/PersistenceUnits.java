@@ -1,0 +1,74 @@
+package io.supervised.cdi.transaction;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLConnection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** Compares the data sources of the application's persistence units with that of the store. */
+public final class PersistenceUnits {
+
+  private PersistenceUnits() {}
+
+  /**
+   * Warns if beans with transactional state cannot share a transaction with any persistence unit. It does not refuse them, because two names
+   * can lead to one pool.
+   */
+  public static void warnOfSeparateStore(
+      ClassLoader application, String store, List<String> beans) {
+    if (beans.isEmpty()) {
+      return;
+    }
+    try {
+      List<String> units = new ArrayList<>();
+      for (URL file : Collections.list(application.getResources("META-INF/persistence.xml"))) {
+        units.addAll(jtaDataSourcesIn(file));
+      }
+      if (!units.isEmpty() && units.stream().noneMatch(unit -> mayBeSame(unit, store))) {
+        TransactionLog.LOG.separateStore(beans, store, units);
+      }
+    } catch (IOException | SAXException | ParserConfigurationException unreadable) {
+      TransactionLog.LOG.debug("The JPA provider reports an invalid persistence.xml", unreadable);
+    }
+  }
+
+  private static boolean mayBeSame(String unit, String store) {
+    return unit.contains("${") || relative(unit).equals(relative(store));
+  }
+
+  private static String relative(String name) {
+    return name.replaceFirst("^java:(comp/env)?/?", "");
+  }
+
+  private static List<String> jtaDataSourcesIn(URL file)
+      throws IOException, SAXException, ParserConfigurationException {
+    DocumentBuilderFactory parsers = DocumentBuilderFactory.newDefaultNSInstance();
+    parsers.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+    URLConnection connection = file.openConnection();
+    connection.setUseCaches(false); // a cached jar stays open after the undeployment
+    NodeList units;
+    try (InputStream in = connection.getInputStream()) {
+      units =
+          parsers.newDocumentBuilder().parse(in).getElementsByTagNameNS("*", "persistence-unit");
+    }
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < units.getLength(); i++) {
+      Element unit = (Element) units.item(i);
+      NodeList named = unit.getElementsByTagNameNS("*", "jta-data-source");
+      if (named.getLength() > 0) {
+        names.add(named.item(0).getTextContent().strip());
+      } else if (!unit.getAttribute("transaction-type").equals("RESOURCE_LOCAL")) {
+        names.add("java:comp/DefaultDataSource");
+      }
+    }
+    return names;
+  }
+}

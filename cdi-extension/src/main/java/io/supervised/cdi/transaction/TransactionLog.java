@@ -1,0 +1,26 @@
+package io.supervised.cdi.transaction;
+
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Ids 7040 to 7059. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+interface TransactionLog extends BasicLogger {
+
+  TransactionLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), TransactionLog.class, "io.supervised.cdi");
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7042,
+      value =
+          "%s have @TransactionalState, but the store uses the data source '%s', and the persistence"
+              + " units use %s. Unless these are the same pool, a transaction that uses both fails to commit."
+              + " Set supervised.data-source or supervised.store.data-source to the data source of your rows")
+  void separateStore(List<String> beans, String store, List<String> units);
+}

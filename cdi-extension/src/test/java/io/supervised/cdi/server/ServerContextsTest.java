@@ -1,0 +1,93 @@
+package io.supervised.cdi.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.StartupException;
+import io.supervised.cdi.TestNaming;
+import jakarta.enterprise.concurrent.ContextService;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jboss.modules.ModuleClassLoader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ServerContextsTest {
+
+  /** What the server keeps for the running component: its name, and state that lasts as long as the contextual proxy. */
+  private record Invocation(String application, List<String> state) {}
+
+  private final ApplicationContexts contexts = new ApplicationContexts();
+  private Invocation current = new Invocation("shop", new ArrayList<>());
+  private boolean disabled;
+
+  @BeforeEach
+  void deploy() {
+    TestNaming.begin();
+    TestNaming.bind(
+        "java:comp/DefaultContextService",
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ContextService.class},
+            (service, method, arguments) -> contextualProxy()));
+    contexts.capture();
+    current = new Invocation("another", new ArrayList<>());
+  }
+
+  private Executor contextualProxy() {
+    Invocation captured = new Invocation(current.application(), new ArrayList<>());
+    return task -> {
+      if (disabled) {
+        throw new IllegalStateException("disabled");
+      }
+      Invocation outer = current;
+      current = captured;
+      try {
+        task.run();
+      } finally {
+        current = outer;
+      }
+    };
+  }
+
+  @AfterEach
+  void undeploy() {
+    TestNaming.end();
+  }
+
+  @Test
+  void neither_a_later_nor_a_nested_call_sees_what_a_call_leaves_in_the_contexts()
+      throws Exception {
+    Invocation fresh = new Invocation("shop", List.of());
+    Invocation nested = contexts.in(() -> {
+      current.state().add("entity manager");
+      return contexts.in(() -> current);
+    });
+    assertThat(nested).isEqualTo(fresh);
+    assertThat(contexts.in(() -> current)).isEqualTo(fresh);
+  }
+
+  @Test
+  void work_counts_as_that_of_the_node_even_if_the_server_refuses_its_contexts() throws Exception {
+    assertThat(contexts.in(contexts::areApplied)).isTrue();
+    disabled = true;
+    assertThat(contexts.in(contexts::areApplied)).isTrue();
+    assertThat(contexts.areApplied()).isFalse();
+  }
+
+  @Test
+  void a_wildfly_with_unknown_internals_needs_a_resource_reference() {
+    ServerDependencies dependencies = new ServerDependencies();
+    ClassLoader wildFly = new ModuleClassLoader();
+    assertThatThrownBy(() -> dependencies.declare(wildFly, List.of("jdbc/shop"), () -> {}))
+        .isInstanceOf(StartupException.class)
+        .hasMessageContainingAll(
+            "SUPV07020",
+            "<lookup-name>java:/jdbc/shop</lookup-name>",
+            "java:comp/env/supervised/jdbc/shop");
+    dependencies.declare(wildFly, List.of("java:comp/env/supervised/jdbc/shop"), () -> {});
+  }
+}

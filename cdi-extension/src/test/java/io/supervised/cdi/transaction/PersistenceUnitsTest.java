@@ -1,0 +1,43 @@
+package io.supervised.cdi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.cdi.LogBook;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PersistenceUnitsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "<jta-data-source>java:/jdbc/shop</jta-data-source>, jdbc/shop, false",
+    "<jta-data-source>java:/jdbc/shop</jta-data-source>, java:/jdbc/store, true",
+    "<jta-data-source>${shop.pool}</jta-data-source>, jdbc/shop, false",
+    "'', java:comp/DefaultDataSource, false",
+    "'', jdbc/shop, true"
+  })
+  void transactional_state_on_another_data_source_than_the_rows_gets_a_warning(
+      String unit, String store, boolean warns, @TempDir Path classes) throws IOException {
+    Files.writeString(
+        Files.createDirectory(classes.resolve("META-INF")).resolve("persistence.xml"),
+        """
+        <persistence xmlns="https://jakarta.ee/xml/ns/persistence">
+          <persistence-unit name="shop">%s</persistence-unit>
+        </persistence>
+        """.formatted(unit));
+    try (URLClassLoader application =
+            new URLClassLoader(new URL[] {classes.toUri().toURL()}, null);
+        LogBook log = new LogBook()) {
+      PersistenceUnits.warnOfSeparateStore(application, store, List.of("Invoice"));
+      assertThat(log.lines().stream().anyMatch(line -> line.contains("SUPV07042")))
+          .isEqualTo(warns);
+    }
+  }
+}
