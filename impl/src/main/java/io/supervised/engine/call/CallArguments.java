@@ -26,8 +26,14 @@ final class CallArguments {
 
   /** Copies the arguments of a call that is probably local, unless the method takes them by reference. */
   static CallArguments of(Codec codec, CallPlan plan, @Nullable Object[] values) {
-    return new CallArguments(
-        codec, plan.byReference() ? values.clone() : codec.isolateAll(values, LABEL), null);
+    if (!plan.byReference()) {
+      return new CallArguments(codec, codec.isolateAll(values, LABEL), null);
+    }
+    @Nullable Object[] shared = new Object[values.length];
+    for (int at = 0; at < values.length; at++) {
+      shared[at] = codec.share(values[at]);
+    }
+    return new CallArguments(codec, shared, null);
   }
 
   /** The values. Encoded ones are decoded for each attempt, because the method may change them. */

@@ -30,6 +30,12 @@ final class CallOutcomes {
     };
   }
 
+  /** A result of a child on this node that is passed by reference. */
+  Outcome shared(@Nullable Object value) {
+    Object shared = codec.share(value);
+    return () -> shared;
+  }
+
   /** A result of a child on this node. */
   Outcome copied(String child, @Nullable Object value) {
     try {

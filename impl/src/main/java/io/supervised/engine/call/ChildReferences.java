@@ -1,9 +1,13 @@
 package io.supervised.engine.call;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.supervised.Child;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.SerializedChild.Form;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.OwnInstance;
 import io.supervised.engine.codec.References;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Allows stubs and {@link Child} references as arguments and results. They keep their own deadline, and are resolved
- * only for the types of this node's beans.
+ * only for the types of this node's beans. The instance of a child becomes its stub.
  */
 public final class ChildReferences implements References {
 
   private final Map<String, Class<?>> types = new HashMap<>();
   private final Finder children;
+  private final ChildInstances instances;
 
   /** Creates the {@link Child} for a type and a name. */
   @FunctionalInterface
@@ -31,6 +36,7 @@ public final class ChildReferences implements References {
 
   public ChildReferences(Collection<Class<?>> beans, Finder children) {
     this.children = children;
+    this.instances = new ChildInstances(beans);
     Deque<Class<?>> open = new ArrayDeque<>(beans);
     while (!open.isEmpty()) {
       Class<?> type = open.remove();
@@ -41,6 +47,11 @@ public final class ChildReferences implements References {
         }
       }
     }
+  }
+
+  /** Wraps a bean so that its instances are recognized in values. */
+  public SupervisedBean track(SupervisedBean bean) {
+    return instances.track(bean);
   }
 
   @Override
@@ -57,7 +68,14 @@ public final class ChildReferences implements References {
           replaced.within());
     }
     StubHandler handler = StubClass.handlerOf(object);
-    return handler == null ? null : ofStub(StubClass.typeOf(object), handler);
+    return handler == null ? instances.of(object) : ofStub(StubClass.typeOf(object), handler);
+  }
+
+  @Override
+  public Object stubFor(Object object) {
+    Reference reference =
+        object instanceof ChildReference || StubClass.isStub(object) ? null : of(object);
+    return reference == null ? object : requireNonNullElse(resolve(reference), object);
   }
 
   private static @Nullable Reference ofStub(Class<?> type, StubHandler handler) {
@@ -69,6 +87,10 @@ public final class ChildReferences implements References {
 
   @Override
   public @Nullable Object resolve(Reference reference) {
+    OwnInstance own = reference.child().equals(OwnInstance.NAME) ? OwnInstance.current() : null;
+    if (own != null) {
+      return own.owner().target();
+    }
     Class<?> type = types.get(reference.type());
     if (type == null) {
       return null;

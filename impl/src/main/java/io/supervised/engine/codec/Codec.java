@@ -188,4 +188,9 @@ public final class Codec {
         ? value
         : isolateAll(new @Nullable Object[] {value}, label)[0];
   }
+
+  /** Prepares a value of a local call that is not copied: only the instance of a child is replaced, by its stub. */
+  public @Nullable Object share(@Nullable Object value) {
+    return value == null ? null : context.references().stubFor(value);
+  }
 }

@@ -67,10 +67,10 @@ final class ImmutabilityCheck {
   private boolean isImmutable(@Nullable Object value, int depth) {
     if (value instanceof String text) {
       return text.length() <= maxStringLength;
-    } else if (value == null
-        || TYPES.contains(value.getClass())
-        || context.references().of(value) != null) {
+    } else if (value == null || TYPES.contains(value.getClass())) {
       return true;
+    } else if (context.references().of(value) != null) {
+      return context.references().stubFor(value) == value;
     } else if (value instanceof Enum<?> constant) {
       return context.allowed().allows(constant.getDeclaringClass());
     } else if (value instanceof Optional<?> optional) {

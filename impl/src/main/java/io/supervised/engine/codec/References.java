@@ -35,6 +35,11 @@ public interface References {
   @Nullable
   Reference of(Object object);
 
+  /** Returns the stub for an object that must not be shared in its place, such as the instance of a child; any other object unchanged. */
+  default Object stubFor(Object object) {
+    return object;
+  }
+
   /** Recreates a child reference on this node; null if children cannot be called through its type here. */
   @Nullable
   Object resolve(Reference reference);

@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
@@ -37,7 +38,9 @@ public record NodePlan(
     Subscriptions subscriptions) {
 
   public NodePlan {
-    beans = List.copyOf(beans);
+    beans = references instanceof ChildReferences children
+        ? beans.stream().map(children::track).toList()
+        : List.copyOf(beans);
   }
 
   /** The placement options, extended to announce the beans of this node. */

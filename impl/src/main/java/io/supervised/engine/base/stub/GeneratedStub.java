@@ -29,6 +29,18 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
   private static final MethodType SET_HANDLER =
       MethodType.methodType(void.class, Object.class, InvocationHandler.class);
 
+  /** The values are objects of the JDK, so the stub class does not retain the loader of this library. */
+  private static final ClassValue<VarHandle> HANDLERS = new ClassValue<>() {
+    @Override
+    protected VarHandle computeValue(Class<?> stub) {
+      try {
+        return lookupIn(stub).findVarHandle(stub, StubBytecode.HANDLER, InvocationHandler.class);
+      } catch (ReflectiveOperationException e) {
+        throw MESSAGES.notDefined(stub, e, e);
+      }
+    }
+  };
+
   static GeneratedStub of(Class<?> type, List<Method> routed) {
     List<Method> handled =
         Stream.concat(routed.stream(), StubMethods.IDENTITY.stream()).toList();
@@ -61,16 +73,7 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
   }
 
   static @Nullable InvocationHandler handlerOf(Object stub) {
-    Class<?> type = stub.getClass();
-    try {
-      return (InvocationHandler) lookupIn(type)
-          .findGetter(type, StubBytecode.HANDLER, InvocationHandler.class)
-          .invoke(stub);
-    } catch (Error | SupervisedException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw MESSAGES.notDefined(type, e, e);
-    }
+    return (InvocationHandler) HANDLERS.get(stub.getClass()).get(stub);
   }
 
   private static Lookup lookupIn(Class<?> type) {

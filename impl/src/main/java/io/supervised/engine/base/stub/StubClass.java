@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Creates stubs of one type: instances of that type that pass each call to a {@link StubHandler}.
  *
  * <p>No constructor, field initializer or method of the type runs on a stub, except a package-private method that the
- * type inherits from another package, if that package calls it. Stubs are compared by identity. A stub is serializable
+ * type inherits from another package, if that package calls it. {@link StubEquality} compares stubs. A stub is serializable
  * if its handler provides a serial form. Created once per type, which takes milliseconds; thread-safe.
  *
  * @param <T> a class without {@linkplain StubRules#definitionErrors definition errors}, or an interface

@@ -32,7 +32,7 @@ public interface StubHandler extends InvocationHandler {
    */
   String describe();
 
-  /** The name of the child that the stub represents, valid on any node; null if there is none. */
+  /** The name of the child that the stub represents, valid on any node; null if there is none. Stubs of one child are equal. */
   default @Nullable String child() {
     return null;
   }
@@ -61,8 +61,8 @@ public interface StubHandler extends InvocationHandler {
       return invoke(method, args == null ? new Object[0] : args);
     }
     return switch (method.getName()) {
-      case "equals" -> args != null && args[0] == stub;
-      case "hashCode" -> System.identityHashCode(stub);
+      case "equals" -> args != null && StubEquality.equal(stub, child(), args[0]);
+      case "hashCode" -> StubEquality.hash(stub, child());
       default -> "stub of " + describe();
     };
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Messages about stubs and recorded calls. {@code message-ranges.txt} lists the ids. */
 @MessageBundle(projectCode = "SUPV", length = 5)
-interface StubMessages {
+public interface StubMessages {
 
   StubMessages MESSAGES = Messages.getBundle(MethodHandles.lookup(), StubMessages.class);
 
@@ -63,4 +63,11 @@ interface StubMessages {
           "The call on a child at %s is not in a readable class file, so the node cannot fully check that the lambda"
               + " returns the result unchanged. Do not process the result inside the lambda")
   String uncheckedLambda(String place);
+
+  @Message(
+      id = 7400,
+      value =
+          "While child '%s' was being created, it passed another object of its own class %s as a value, which was taken for the child itself."
+              + " Pass that object after the start, or use a separate class for the data")
+  IllegalStateException otherInstancePassed(String child, String type);
 }

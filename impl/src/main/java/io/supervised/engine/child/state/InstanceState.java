@@ -62,7 +62,7 @@ public final class InstanceState {
   public Snapshot take(StateOwner subject, Codec codec, boolean forSections) throws Exception {
     @Nullable Object[] values = read(subject);
     Baseline before = baseline;
-    Snapshot state = document(values, codec);
+    Snapshot state = document(subject, values, codec);
     return before != null
             && state.hasSameContent(before.restored())
             && (!forSections || LedgerSection.fits(before.saved()))
@@ -78,12 +78,16 @@ public final class InstanceState {
     }
   }
 
-  private Snapshot document(@Nullable Object @Nullable [] values, Codec codec) {
-    return values == null && !encoder().hasSections()
-        ? Snapshot.NONE
-        : new Snapshot(
-            rules.version(),
-            encoder().encode(root, values == null ? new Object[1] : values, codec));
+  private Snapshot document(StateOwner subject, @Nullable Object @Nullable [] values, Codec codec) {
+    if (values == null && !encoder().hasSections()) {
+      return Snapshot.NONE;
+    }
+    @Nullable Object[] fields = values == null ? new Object[1] : values;
+    OwnInstance own = new OwnInstance(
+        subject,
+        rules.form() instanceof StatefulForm ? fields[0] : null,
+        codec.formats().allows(OwnInstance.LEVEL));
+    return new Snapshot(rules.version(), own.during(() -> encoder().encode(root, fields, codec)));
   }
 
   /**
@@ -99,7 +103,8 @@ public final class InstanceState {
     Snapshot source =
         before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
     StateDecoder.Decoded decoded =
-        decode(child, source, codec, field -> rules.form().field(subject, field));
+new OwnInstance(subject, null, false).during(() ->
+        decode(child, source, codec, field -> rules.form().field(subject, field)));
     rules.reportUnknown(child, decoded.unknownFields());
     StateEncoder restored = new StateEncoder(rules.schema(), decoded);
     restoredEncoder = restored.carriesData() ? restored : null;
@@ -125,7 +130,7 @@ public final class InstanceState {
   private @Nullable Baseline baseline(
       StateOwner subject, Snapshot stored, StateDecoder.Decoded decoded, Codec codec) {
     try {
-      Snapshot restored = document(read(subject), codec);
+      Snapshot restored = document(subject, read(subject), codec);
       // The initial value of a new field may be random. It is a compatible change, so it is saved
       // under the old version.
       boolean extended = rules.form() instanceof KeepFieldsForm

@@ -2,6 +2,7 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.stub.StubEquality;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -70,6 +71,7 @@ final class ContainerBinder {
     private final ContainerType type;
     private final Object container;
     private final List<@Nullable Object> elements = new ArrayList<>();
+    private boolean repeatsChild;
 
     CollectionBinding(TreeNode node, Slot slot, ContainerType stored) {
       super(node, slot.type(), slot.path());
@@ -131,12 +133,12 @@ final class ContainerBinder {
       UnaryOperator<Object> freeze = type.freeze();
       if (container instanceof List || !binder.leadsToCycle(node)) {
         fill(position);
-        return freeze == null ? container : freeze.apply(container);
+        return freeze == null ? container : frozen(freeze);
       }
       FieldPath fixed = position.fixed();
       if (freeze != null) {
         fill(fixed);
-        Object frozen = freeze.apply(container);
+        Object frozen = frozen(freeze);
         refills.add(() -> checkHashes(frozen, fixed));
         return frozen;
       }
@@ -149,10 +151,23 @@ final class ContainerBinder {
       return container;
     }
 
+    private Object frozen(UnaryOperator<Object> freeze) {
+      return repeatsChild
+          ? StubEquality.byIdentity(() -> freeze.apply(container))
+          : freeze.apply(container);
+    }
+
+    /** Where an earlier release has stored a child twice, a set keeps it once, and a map keeps both entries, whose values may differ. */
     private void fill(FieldPath at) {
-      if (!ContainerType.fill(container, elements)) {
+      if (ContainerType.fill(container, elements)) {
+        return;
+      }
+      repeatsChild = StubEquality.byIdentity(() -> ContainerType.fill(container, elements));
+      if (!repeatsChild) {
         throw new MismatchException("'" + at + "' holds " + node.type() + " with elements that "
             + container.getClass().getName() + " would drop as duplicates in this release");
+      } else if (container instanceof Set) {
+        ContainerType.fill(container, elements);
       }
     }
 
