@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
 import io.supervised.Run;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.StubRules;
 import io.supervised.engine.call.CallRules;
 import jakarta.enterprise.context.Dependent;
@@ -99,9 +100,11 @@ final class BeanRules {
 
   private static void workLoops(Class<?> type, List<String> objections) {
     List<Method> loops = new ArrayList<>();
-    for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
+    for (Class<?> declaring : Declarations.typesOf(type)) {
       Arrays.stream(declaring.getDeclaredMethods())
-          .filter(method -> method.isAnnotationPresent(Run.class))
+          .filter(method -> method.isAnnotationPresent(Run.class) && !method.isBridge())
+          .filter(method -> !declaring.isInterface()
+              || loops.stream().noneMatch(loop -> loop.getName().equals(method.getName())))
           .forEach(loops::add);
     }
     if (loops.size() > 1) {

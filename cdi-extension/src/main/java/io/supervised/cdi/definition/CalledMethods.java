@@ -37,7 +37,7 @@ public final class CalledMethods {
         .filter(method -> !method.isSynthetic() && !isCallback(bean, method))
         .filter(method -> Modifier.isPublic(method.getModifiers())
             || !Modifier.isPublic(bean.getModifiers())
-            || method.isAnnotationPresent(Receive.class))
+            || Declarations.of(bean, method).onMethod(Receive.class).isPresent())
         .filter(method ->
             Declarations.of(bean, method).onMethodOrType(ByReference.class).isEmpty())
         .sorted(Comparator.comparing(Method::toString))
@@ -45,7 +45,7 @@ public final class CalledMethods {
   }
 
   private static boolean isCallback(Class<?> bean, Method method) {
-    return method.isAnnotationPresent(Run.class)
+    return Declarations.of(bean, method).onMethod(Run.class).isPresent()
         || (Stateful.class.isAssignableFrom(bean)
             && Set.of("snapshot", "restore").contains(method.getName()))
         || Stream.of(method.getAnnotations())

@@ -94,7 +94,8 @@ class CallPlanTest {
     assertThat(plan(Post.class, "send", String.class).oneWay()).isTrue();
     assertThat(plan(Post.class, "send", Object.class).oneWay()).isTrue();
     assertThat(plan(Post.class, "keep", List.class).byReference()).isTrue();
-    assertThat(plan(Post.class, "take", String.class).receives()).isFalse(); // ambiguous overload
+    assertThat(plan(Post.class, "take", String.class).receives()).isTrue();
+    assertThat(plan(Post.class, "take", Integer.class).receives()).isFalse();
     assertThat(plan(Post.class, "plain").deadline()).isEqualTo(Duration.ofSeconds(7));
     assertThat(plan(Post.class, "plain").oneWay()).isFalse();
   }

@@ -14,12 +14,26 @@ import java.util.stream.Stream;
 public final class AnnotatedMethods {
   private AnnotatedMethods() {}
 
-  /** The methods of a class and its superclasses that have an annotation, except those that are overridden. */
+  /**
+   * The methods of a class and its supertypes that have an annotation. An override switches off the annotation of a superclass's
+   * implementation, but not that of an abstract method or an interface, which says what every implementation is for.
+   */
   public static List<Method> of(Class<?> bean, Class<? extends Annotation> annotation) {
-    return matching(bean, method -> method.isAnnotationPresent(annotation));
+    List<Method> methods =
+        matching(bean, method -> method.isAnnotationPresent(annotation));
+    for (Class<?> type : Declarations.typesOf(bean)) {
+      for (Method method : type.getDeclaredMethods()) {
+        if ((type.isInterface() || Modifier.isAbstract(method.getModifiers()))
+            && method.isAnnotationPresent(annotation)
+            && methods.stream().noneMatch(found -> found.getName().equals(method.getName()))) {
+          methods.add(method);
+        }
+      }
+    }
+    return methods;
   }
 
-  /** As {@link #of}, for annotations of an optional API, by their class names. */
+  /** The methods of a class and its superclasses with an annotation of an optional API, given by class name, unless they are overridden. */
   public static List<Method> named(Class<?> bean, Set<String> annotations) {
     return matching(
         bean,
@@ -32,9 +46,10 @@ public final class AnnotatedMethods {
     Set<String> overridden = new HashSet<>();
     for (Class<?> type = bean; type != null; type = type.getSuperclass()) {
       for (Method method : type.getDeclaredMethods()) {
-        boolean first = method.getParameterCount() > 0
-            || overridden.add(method.getName()); // parameterless, so not an overload
-        if (first && !method.isBridge() && annotated.test(method)) {
+        // A public class has a bridge for each public method of a superclass that is not public.
+        if (!method.isBridge()
+            && (method.getParameterCount() > 0 || overridden.add(method.getName()))
+            && annotated.test(method)) {
           methods.add(method);
         }
       }

@@ -6,16 +6,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The declarations of a method in a type, its superclasses and then its interfaces, so that the annotations of a class
@@ -29,17 +27,35 @@ public record Declarations(List<Method> methods) {
    */
   public static Declarations of(Class<?> type, Method method) {
     List<Class<?>> types = typesOf(type);
-    Set<List<Class<?>>> signatures = new LinkedHashSet<>();
-    signatures.add(List.of(method.getParameterTypes()));
-    types.stream()
-        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-        .filter(other -> other.isBridge() && isBridgeTo(method, other))
-        .filter(bridge -> hasSingleTarget(bridge))
-        .forEach(bridge -> signatures.add(List.of(bridge.getParameterTypes())));
-    return new Declarations(types.stream()
-        .flatMap(each -> signatures.stream().map(signature -> find(each, method, signature)))
-        .filter(Objects::nonNull)
-        .toList());
+    List<Method> overloads = types.stream()
+        .flatMap(each -> Stream.of(each.getDeclaredMethods())
+            .filter(other -> mayOverride(other, method))
+            .sorted(Comparator.comparing(Method::isBridge)))
+        .toList();
+    List<List<Class<?>>> signatures = new ArrayList<>(List.of(signature(method)));
+    for (int at = 0; at < signatures.size(); at++) {
+      List<Class<?>> known = signatures.get(at);
+      for (Method other : overloads) {
+        if (!signatures.contains(signature(other))
+            && overloads.stream()
+                .anyMatch(each -> signature(each).equals(known) && areOne(each, other, types))) {
+          signatures.add(signature(other));
+        }
+      }
+    }
+    return new Declarations(
+        overloads.stream().filter(each -> signatures.contains(signature(each))).toList());
+  }
+
+  /** The parameter types that a method or its bridge accepts in a type, with the type arguments of the supertypes filled in. */
+  public static List<Class<?>> parameterTypes(Class<?> type, Method method) {
+    Method written = method.isBridge()
+        ? of(type, method).methods.stream()
+            .filter(each -> !each.isBridge())
+            .findFirst()
+            .orElse(method)
+        : method;
+    return new TypeArguments(type).parametersOf(written);
   }
 
   /** A type and its supertypes: the classes from the subclass upward, then the interfaces, nearest first. */
@@ -66,32 +82,26 @@ public record Declarations(List<Method> methods) {
         .flatMap(element -> Stream.of(element.getDeclaredAnnotations()));
   }
 
-  private static boolean isBridgeTo(Method method, Method bridge) {
-    Class<?>[] theirs = bridge.getParameterTypes();
-    Class<?>[] ours = method.getParameterTypes();
-    return bridge.getName().equals(method.getName())
-        && theirs.length == ours.length
-        && Stream.iterate(0, i -> i < ours.length, i -> i + 1)
-            .allMatch(i -> theirs[i].isAssignableFrom(ours[i]));
+  private static boolean mayOverride(Method one, Method other) {
+    return one.getName().equals(other.getName())
+        && one.getParameterCount() == other.getParameterCount()
+        && !Modifier.isStatic(one.getModifiers())
+        && !Modifier.isPrivate(one.getModifiers());
   }
 
-  /** Reflection does not show which of several overloads a bridge calls, so an ambiguous bridge matches none. */
-  private static boolean hasSingleTarget(Method bridge) {
-    return Stream.of(bridge.getDeclaringClass().getDeclaredMethods())
-            .filter(method -> !method.isBridge() && isBridgeTo(method, bridge))
-            .count()
-        == 1;
+  private static List<Class<?>> signature(Method method) {
+    return List.of(method.getParameterTypes());
   }
 
-  private static @Nullable Method find(
-      Class<?> type, Method method, List<Class<?>> parameterTypes) {
-    return Arrays.stream(type.getDeclaredMethods())
-        .filter(each -> each.getName().equals(method.getName())
-            && List.of(each.getParameterTypes()).equals(parameterTypes))
-        .filter(each ->
-            !Modifier.isStatic(each.getModifiers()) && !Modifier.isPrivate(each.getModifiers()))
-        .findFirst()
-        .orElse(null);
+  /** Whether two declarations have the same parameter types in some type that inherits both, so that one implementation serves both. */
+  private static boolean areOne(Method one, Method other, List<Class<?>> types) {
+    return !one.isBridge()
+        && !other.isBridge()
+        && types.stream()
+            .filter(each -> one.getDeclaringClass().isAssignableFrom(each)
+                && other.getDeclaringClass().isAssignableFrom(each))
+            .map(TypeArguments::new)
+            .anyMatch(heir -> heir.parametersOf(one).equals(heir.parametersOf(other)));
   }
 
   /** An annotation of the method itself. */

@@ -2,6 +2,7 @@ package io.supervised.engine.child.bean;
 
 import io.supervised.Run;
 import io.supervised.TransactionalState;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.child.state.StateRules;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -136,7 +137,7 @@ public record SupervisedBean(
 
   /** The method that is the bean's work loop, if it has one; accessible, whatever its visibility. */
   public Optional<Method> workLoop() {
-    for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
+    for (Class<?> declaring : Declarations.typesOf(type)) {
       Optional<Method> loop = Arrays.stream(declaring.getDeclaredMethods())
           .filter(method -> method.isAnnotationPresent(Run.class))
           .findFirst();

@@ -2,10 +2,8 @@ package io.supervised.engine.child.ledger;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.Receive;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.stub.AsyncTypes;
-import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.StateSerialization;
@@ -82,10 +80,7 @@ public final class StoredValues {
         .filter(method -> !method.isBridge() && !seen.add(method.getName()))
         .map(Method::getName)
         .collect(Collectors.toSet());
-    this.receivers = Receivers.of(
-        bean,
-        methods,
-        method -> Declarations.of(bean, method).onMethod(Receive.class).isPresent());
+    this.receivers = Receivers.of(bean);
     this.names = new ClassNames(bean);
     this.differences = differences;
   }
