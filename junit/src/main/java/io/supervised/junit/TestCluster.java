@@ -84,7 +84,8 @@ public final class TestCluster {
 
   /**
    * Lets time pass on all nodes as it would in production, without waiting for it. The clock steps from one due time to the next, and
-   * stands still until the work of that instant has ended, including the reliable messages and one-way calls that it causes.
+   * stands still until the work of that instant has ended, including the reliable messages, one-way calls and observers of cluster-wide
+   * events that it causes.
    *
    * <p>This covers reminders, the backoff of failed deliveries, {@link io.supervised.Every}, {@link io.supervised.Cron}, scheduled
    * tasks, passivation and expiry, also those that are set meanwhile. Work that is due at the same instant runs in any order. Deadlines,

@@ -1,6 +1,7 @@
 package io.supervised.junit;
 
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.call.broadcast.EventTraffic;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeDeliveryProbe.Progress;
 import io.supervised.engine.node.NodeTimerProbe;
@@ -24,7 +25,7 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
   private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The pending work of all nodes. A scan is not atomic, so only two equal ones in a row count. */
-  private record Scan(List<Progress> deliveries, List<Map<String, Duration>> timers) {
+  private record Scan(List<Progress> deliveries, List<Map<String, Duration>> timers, List<EventTraffic> events) {
 
     List<String> busyChildren() {
       Stream<String> timed = timers.stream()
@@ -37,7 +38,7 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
     }
 
     boolean isIdle() {
-      return deliveries.stream().allMatch(Progress::isIdle) && busyChildren().isEmpty();
+      return deliveries.stream().allMatch(Progress::isIdle) && busyChildren().isEmpty() && EventTraffic.isIdle(events);
     }
 
     Stream<Duration> waits(Instant now) {
@@ -94,14 +95,16 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
       } else if (System.nanoTime() - since > PATIENCE.toNanos()) {
         throw new AssertionError("The work that is due at " + clock.instant()
             + " has not ended after " + PATIENCE + ". Check the children " + scan.busyChildren()
-            + ", and any that are starting or stopping");
+            + ", any that are starting or stopping, and the event observers "
+            + EventTraffic.busy(scan.events()).toList());
       }
       LockSupport.parkNanos(pause);
     }
   }
 
   private Scan scan() {
-    return new Scan(deliveries(), timers().map(NodeTimerProbe::waits).toList());
+    return new Scan(deliveries(), timers().map(NodeTimerProbe::waits).toList(),
+        probes.get().map(NodeDeliveryProbe::events).toList());
   }
 
   private List<Progress> deliveries() {

@@ -4,13 +4,16 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildContext;
+import io.supervised.Entities;
 import io.supervised.Keep;
+import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.event.ClusterWide;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
@@ -21,11 +24,15 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 2,
     discovery = false,
-    beans = {ClusterEventsTest.Order.class, ClusterEventsTest.Dashboard.class},
+    beans = {ClusterEventsTest.Order.class, ClusterEventsTest.Dashboard.class, ClusterEventsTest.Bookkeeping.class},
     settings = "supervised.call.deadline=1m")
 class ClusterEventsTest {
 
+  private static final int HOPS = 8;
+
   record OrderPaid(String id) {}
+
+  record Debited(String id, int hopsLeft) {}
 
   @SupervisedEntity
   static class Order {
@@ -35,10 +42,42 @@ class ClusterEventsTest {
     Event<OrderPaid> paid;
 
     @Inject
+    @ClusterWide
+    Event<Debited> debited;
+
+    @Inject
     ChildContext self;
 
     @Keep
     boolean isPaid;
+
+    @Keep
+    int confirmations;
+
+    @Keep
+    int confirmationsAtTimeout = -1;
+
+    void place() {
+      self.remind("debit", Duration.ofMinutes(1), "debit");
+      self.remind("timeout", Duration.ofMinutes(5), "timeout");
+    }
+
+    @Receive
+    void on(String reminder) {
+      if (reminder.equals("debit")) {
+        debited.fire(new Debited(self.id(), HOPS));
+      } else {
+        confirmationsAtTimeout = confirmations;
+      }
+    }
+
+    void confirm() {
+      confirmations++;
+    }
+
+    int confirmationsAtTimeout() {
+      return confirmationsAtTimeout;
+    }
 
     void pay() {
       isPaid = true;
@@ -58,6 +97,36 @@ class ClusterEventsTest {
     OrderPaid next() throws InterruptedException {
       return events.poll(1, MINUTES);
     }
+  }
+
+  /** Passes each event on to both nodes, so that the work consists of events alone until its last step. */
+  @ApplicationScoped
+  static class Bookkeeping {
+
+    @Inject
+    Entities<Order> orders;
+
+    @Inject
+    @ClusterWide
+    Event<Debited> debited;
+
+    void on(@Observes @ClusterWide Debited event) {
+      if (event.hopsLeft() > 1) {
+        debited.fire(new Debited(event.id(), event.hopsLeft() - 1));
+      } else {
+        orders.get(event.id()).confirm();
+      }
+    }
+  }
+
+  @Test
+  void the_clock_waits_for_the_observers_of_all_nodes(TestCluster cluster) {
+    Order order = cluster.node(0).supervisor().entities(Order.class).get("timed");
+    order.place();
+
+    cluster.elapse(Duration.ofMinutes(6));
+
+    assertThat(order.confirmationsAtTimeout()).isEqualTo(1 << HOPS);
   }
 
   @Test

@@ -18,7 +18,7 @@ public record TimerControl(ChildHost host) {
   /** Enters how long it takes until each child has something to do; zero or less while it is busy. */
   public void collectWaits(Map<String, Duration> waits) {
     for (LiveChild child : host.all()) {
-      Stream<Duration> own = child.calls().isBusy()
+      Stream<Duration> own = child.calls().isBusy() || child.heldEvents().isReleasing()
           ? Stream.of(Duration.ZERO)
           : Stream.concat(child.timers().remainingTimes(), untilIdleTimeout(child).stream());
       own.min(Comparator.naturalOrder())

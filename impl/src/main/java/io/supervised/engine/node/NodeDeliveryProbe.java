@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildState;
+import io.supervised.engine.call.broadcast.EventTraffic;
 import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
@@ -41,6 +42,11 @@ public record NodeDeliveryProbe(Node node) {
   /** Begins the deliveries that are due after a jump of the clock. */
   public void clockChanged() {
     node.parts.host.deliveries().clockChanged();
+  }
+
+  /** The cluster-wide events that are under way on this node. */
+  public EventTraffic events() {
+    return node.parts.broadcaster.traffic();
   }
 
   /** Reads the whole registry, which also covers children that are passivated or failing over. */

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -43,6 +44,8 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
 
   private static final Duration PROBLEM_RETENTION = Duration.ofMinutes(5);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+  /** A frame that has not arrived after this time was lost with its connection. */
+  private static final Duration LONGEST_TRANSIT = Duration.ofSeconds(10);
   /** Qualifiers with members can make the number of distinct tags unbounded. */
   private static final int MAX_CACHED_ROUTES = 1_000;
 
@@ -52,7 +55,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
   private final Supplier<State> state;
   private final ExecutorService threads;
   private final Map<String, EventQueue> inboxes = new ConcurrentHashMap<>();
-  private final Map<UUID, EventQueue> outboxes = new ConcurrentHashMap<>();
+  private final Map<UUID, PeerStream> outboxes = new ConcurrentHashMap<>();
   private final Map<String, Map<String, List<Observer>>> observersByKeys =
       new ConcurrentHashMap<>();
   private final Map<UUID, Position> positions = new ConcurrentHashMap<>();
@@ -134,7 +137,8 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
       String keys = Subscriptions.matching(member, tags);
       if (!keys.isEmpty() && !member.data().equals(self.data())) {
         peers.add(member);
-        EventQueue outbox = outboxes.computeIfAbsent(member.data(), address -> outbox(member));
+        EventQueue outbox =
+ outboxes.computeIfAbsent(member.data(), address -> new PeerStream(member)).queue;
         receivers.add(payload -> {
           if (!outbox.offer(new Entry(keys, payload))) {
             drop(1, "the queue to node '" + member.name() + "' is full");
@@ -147,16 +151,26 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
     return new Route(receivers, codec.sharedWith(peers));
   }
 
-  private EventQueue outbox(Member peer) {
-    long stream = ThreadLocalRandom.current().nextLong();
-    AtomicLong number = new AtomicLong();
-    return new EventQueue(threads, batch -> {
-      if (channel.send(peer.data(), new EventFrame(stream, number.get(), batch).encode())) {
+  /** The numbered events for one peer. */
+  private final class PeerStream {
+    final long id = ThreadLocalRandom.current().nextLong();
+    final EventQueue queue = new EventQueue(threads, this::send);
+    final AtomicLong number = new AtomicLong();
+    final Member peer;
+    volatile long lastSentNanos;
+
+    PeerStream(Member peer) {
+      this.peer = peer;
+    }
+
+    private void send(List<Entry> batch) {
+      if (channel.send(peer.data(), new EventFrame(id, number.get(), batch).encode())) {
+        lastSentNanos = System.nanoTime();
         number.addAndGet(batch.size());
       } else {
         drop(batch.size(), "node '" + peer.name() + "' is unreachable");
       }
-    });
+    }
   }
 
   /** A channel that was reset can repeat or skip frames. */
@@ -182,9 +196,9 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
           .keySet()
           .retainAll(state.get().members().stream().map(Member::data).toList());
     }
+    frame.events().forEach(this::dispatch); // first, so that traffic() never misses them
     positions.put(
         from, new Position(frame.stream(), frame.number() + frame.events().size()));
-    frame.events().forEach(this::dispatch);
   }
 
   private void dispatch(Entry event) {
@@ -241,6 +255,25 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
     return new Counts(sent.sum(), delivered.sum(), dropped.sum());
   }
 
+  /** Reads each step of an event's way before the next one, so that an event which moves on meanwhile is seen. */
+  public EventTraffic traffic() {
+    Set<String> busy = new TreeSet<>();
+    Map<Long, Long> sending = new HashMap<>();
+    for (Member member : state.get().members()) {
+      PeerStream stream = outboxes.get(member.data());
+      if (stream != null && stream.queue.isBusy()) {
+        busy.add("the queue to " + member.name());
+      } else if (stream != null
+          && System.nanoTime() - stream.lastSentNanos < LONGEST_TRANSIT.toNanos()) {
+        sending.put(stream.id, stream.number.get());
+      }
+    }
+    Map<Long, Long> received = new HashMap<>();
+    positions.values().forEach(position -> received.put(position.stream(), position.next()));
+    inboxes.keySet().stream().filter(group -> requireNonNull(inboxes.get(group)).isBusy()).forEach(busy::add);
+    return new EventTraffic(busy, sending, received, counts());
+  }
+
   public List<Problem> problems() {
     return Stream.concat(drops.problem().stream(), unreadable.problem().stream())
         .toList();
@@ -248,20 +281,20 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
 
   /** Waits up to a second for the queued events to be sent. */
   public void flush() {
-    finish(outboxes);
+    finish(outboxes.values().stream().map(stream -> stream.queue));
   }
 
   /** Waits up to a second for the observers, and then interrupts them. */
   @Override
   public void close() {
-    finish(inboxes);
+    finish(inboxes.values().stream());
     threads.shutdownNow();
   }
 
-  private void finish(Map<?, EventQueue> queues) {
+  private void finish(Stream<EventQueue> queues) {
     long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
     int remaining =
-        queues.values().stream().mapToInt(queue -> queue.finish(deadline)).sum();
+        queues.mapToInt(queue -> queue.finish(deadline)).sum();
     if (remaining > 0) {
       drop(remaining, "the node has stopped");
     }

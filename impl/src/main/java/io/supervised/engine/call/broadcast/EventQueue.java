@@ -49,6 +49,11 @@ final class EventQueue {
     return true;
   }
 
+  /** Whether an event is queued or being consumed. */
+  synchronized boolean isBusy() {
+    return draining;
+  }
+
   private void drain() {
     try {
       for (List<Entry> batch = next(); !batch.isEmpty(); batch = next()) {

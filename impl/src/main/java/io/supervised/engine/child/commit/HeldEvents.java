@@ -28,6 +28,7 @@ public final class HeldEvents {
   private final List<Held> unowned = new ArrayList<>();
   private long bytes;
   private int openBatches;
+  private int awaitedWrites;
   private boolean flushScheduled;
   private boolean ended;
 
@@ -51,6 +52,15 @@ public final class HeldEvents {
 
   public String childName() {
     return child.childName();
+  }
+
+  /** Whether events wait only for the replication of their commit. */
+  public synchronized boolean isReleasing() {
+    return awaitedWrites > 0;
+  }
+
+  private synchronized void countAwaitedWrite(int change) {
+    awaitedWrites += change;
   }
 
   /** Binds the events of a call to this thread, and returns those that were bound. */
@@ -211,7 +221,10 @@ public final class HeldEvents {
       if (!events.isEmpty()) {
         List<Held> written = events;
         events = new ArrayList<>();
-        var unused = write.thenAccept(outcome -> settle(written, outcome.isSafe()));
+        countAwaitedWrite(1);
+        var unused = write
+            .thenAccept(outcome -> settle(written, outcome.isSafe()))
+            .whenComplete((settled, failed) -> countAwaitedWrite(-1));
       }
     }
 
