@@ -240,7 +240,9 @@ class ReferencesTest {
             members.child("ada").within(Duration.ofHours(1)).proxy(),
             supervisor.entities(Earning.class).get("ada")))
         .allSatisfy(other -> {
-          assertThat(other).isEqualTo(ada).hasSameHashCodeAs(members.child("ada").name());
+          assertThat(other)
+              .isEqualTo(ada)
+              .hasSameHashCodeAs(members.child("ada").name());
           assertThat(ada).isEqualTo(other);
         });
     assertThat(ada).isNotEqualTo(members.get("bob")).isNotEqualTo(clubs.get("ada"));

@@ -25,7 +25,8 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
   private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The pending work of all nodes. A scan is not atomic, so only two equal ones in a row count. */
-  private record Scan(List<Progress> deliveries, List<Map<String, Duration>> timers, List<EventTraffic> events) {
+  private record Scan(
+      List<Progress> deliveries, List<Map<String, Duration>> timers, List<EventTraffic> events) {
 
     List<String> busyChildren() {
       Stream<String> timed = timers.stream()
@@ -38,7 +39,9 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
     }
 
     boolean isIdle() {
-      return deliveries.stream().allMatch(Progress::isIdle) && busyChildren().isEmpty() && EventTraffic.isIdle(events);
+      return deliveries.stream().allMatch(Progress::isIdle)
+          && busyChildren().isEmpty()
+          && EventTraffic.isIdle(events);
     }
 
     Stream<Duration> waits(Instant now) {
@@ -103,7 +106,9 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
   }
 
   private Scan scan() {
-    return new Scan(deliveries(), timers().map(NodeTimerProbe::waits).toList(),
+    return new Scan(
+        deliveries(),
+        timers().map(NodeTimerProbe::waits).toList(),
         probes.get().map(NodeDeliveryProbe::events).toList());
   }
 

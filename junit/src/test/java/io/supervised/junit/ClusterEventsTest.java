@@ -24,7 +24,11 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 2,
     discovery = false,
-    beans = {ClusterEventsTest.Order.class, ClusterEventsTest.Dashboard.class, ClusterEventsTest.Bookkeeping.class},
+    beans = {
+      ClusterEventsTest.Order.class,
+      ClusterEventsTest.Dashboard.class,
+      ClusterEventsTest.Bookkeeping.class
+    },
     settings = "supervised.call.deadline=1m")
 class ClusterEventsTest {
 

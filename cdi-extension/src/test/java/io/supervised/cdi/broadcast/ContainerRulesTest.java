@@ -82,7 +82,8 @@ class ContainerRulesTest {
       events -> events.fire(new String[0][]),
       events -> events.fire(new int[0]),
       events -> events.fire(new int[0][]),
-      events -> events.select(new TypeLiteral<Change<List<String>>>() {}).fire(new Box<>(List.of())),
+      events ->
+          events.select(new TypeLiteral<Change<List<String>>>() {}).fire(new Box<>(List.of())),
       events -> events
           .select(new TypeLiteral<Map<List<String>, Box<List<String>>>>() {})
           .fire(new HashMap<>()));
@@ -126,8 +127,8 @@ class ContainerRulesTest {
     private void resolve(Object event, EventMetadata metadata) {
       Set<String> fired = tags.ofEvent(event, metadata.getType(), metadata.getQualifiers());
       all.stream()
-          .filter(each ->
-              fired.containsAll(EventTags.ofObserver(each.type(), each.qualifiers()).orElseThrow()))
+          .filter(each -> fired.containsAll(
+              EventTags.ofObserver(each.type(), each.qualifiers()).orElseThrow()))
           .forEach(byTags::add);
     }
   }

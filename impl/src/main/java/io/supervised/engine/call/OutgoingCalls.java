@@ -325,7 +325,8 @@ final class OutgoingCalls implements CallTransport {
 
     @Override
     public void returned(@Nullable Object value) {
-      calls.answered(id, call -> byReference ? outcomes.shared(value) : outcomes.copied(call.child(), value));
+      calls.answered(
+          id, call -> byReference ? outcomes.shared(value) : outcomes.copied(call.child(), value));
     }
 
     @Override

@@ -19,8 +19,7 @@ public final class AnnotatedMethods {
    * implementation, but not that of an abstract method or an interface, which says what every implementation is for.
    */
   public static List<Method> of(Class<?> bean, Class<? extends Annotation> annotation) {
-    List<Method> methods =
-        matching(bean, method -> method.isAnnotationPresent(annotation));
+    List<Method> methods = matching(bean, method -> method.isAnnotationPresent(annotation));
     for (Class<?> type : Declarations.typesOf(bean)) {
       for (Method method : type.getDeclaredMethods()) {
         if ((type.isInterface() || Modifier.isAbstract(method.getModifiers()))

@@ -138,7 +138,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
       if (!keys.isEmpty() && !member.data().equals(self.data())) {
         peers.add(member);
         EventQueue outbox =
- outboxes.computeIfAbsent(member.data(), address -> new PeerStream(member)).queue;
+            outboxes.computeIfAbsent(member.data(), address -> new PeerStream(member)).queue;
         receivers.add(payload -> {
           if (!outbox.offer(new Entry(keys, payload))) {
             drop(1, "the queue to node '" + member.name() + "' is full");
@@ -270,7 +270,9 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
     }
     Map<Long, Long> received = new HashMap<>();
     positions.values().forEach(position -> received.put(position.stream(), position.next()));
-    inboxes.keySet().stream().filter(group -> requireNonNull(inboxes.get(group)).isBusy()).forEach(busy::add);
+    inboxes.keySet().stream()
+        .filter(group -> requireNonNull(inboxes.get(group)).isBusy())
+        .forEach(busy::add);
     return new EventTraffic(busy, sending, received, counts());
   }
 
@@ -293,8 +295,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
 
   private void finish(Stream<EventQueue> queues) {
     long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
-    int remaining =
-        queues.mapToInt(queue -> queue.finish(deadline)).sum();
+    int remaining = queues.mapToInt(queue -> queue.finish(deadline)).sum();
     if (remaining > 0) {
       drop(remaining, "the node has stopped");
     }

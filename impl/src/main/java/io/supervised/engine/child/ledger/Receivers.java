@@ -101,7 +101,9 @@ public record Receivers(Class<?> type, List<Handler> handlers) {
         .<Class<?>>map(Handler::accepted)
         .distinct()
         .filter(message ->
-            best(handlers.stream().filter(each -> each.accepted() == message).toList()).size() != 1)
+            best(handlers.stream().filter(each -> each.accepted() == message).toList())
+                    .size()
+                != 1)
         .toList();
   }
 
@@ -118,7 +120,8 @@ public record Receivers(Class<?> type, List<Handler> handlers) {
       throw LedgerLog.LOG.noReceiver(
           type.getName(),
           message.getClass().getName(),
-          (fitting.isEmpty() ? handlers : fitting).stream().map(Handler::accepted).toList());
+          (fitting.isEmpty() ? handlers : fitting)
+              .stream().map(Handler::accepted).toList());
     }
     return best.get(0).method();
   }

@@ -102,9 +102,8 @@ public final class InstanceState {
     // A rollback must also reset the fields that the old version lacks.
     Snapshot source =
         before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
-    StateDecoder.Decoded decoded =
-new OwnInstance(subject, null, false).during(() ->
-        decode(child, source, codec, field -> rules.form().field(subject, field)));
+    StateDecoder.Decoded decoded = new OwnInstance(subject, null, false)
+        .during(() -> decode(child, source, codec, field -> rules.form().field(subject, field)));
     rules.reportUnknown(child, decoded.unknownFields());
     StateEncoder restored = new StateEncoder(rules.schema(), decoded);
     restoredEncoder = restored.carriesData() ? restored : null;
