@@ -147,6 +147,79 @@ class ArchivedChildrenTest {
     countTo(2, a);
   }
 
+  @Test
+  void
+      a_child_whose_state_row_was_deleted_is_unavailable_until_the_row_is_back_or_it_is_terminated()
+          throws SQLException {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    database.execute("CREATE TABLE dump AS SELECT * FROM supervised_entry WHERE status = 2");
+    database.execute("DELETE FROM supervised_entry WHERE status = 2");
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertUnavailable(a, NAMES.subList(0, 2), "SUPV07100");
+    }
+    assertThat(a.problems().all()).anyMatch(problem -> problem.message().contains("SUPV07100"));
+    assertThat(a.terminateChild("c-0")).isTrue();
+    assertThat(StoredCounter.add(a, "c-0", 5)).isEqualTo(5);
+
+    database.execute(
+        "INSERT INTO supervised_entry SELECT * FROM dump WHERE id NOT IN (SELECT id FROM supervised_entry)");
+    assertThat(StoredCounter.add(a, "c-1", 1)).isEqualTo(2);
+  }
+
+  @Test
+  void after_the_rows_of_the_cluster_were_deleted_calls_fail_at_once_until_the_loss_is_accepted()
+      throws SQLException {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    ClusterSupervisor b = start("b", true);
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
+    archive(NAMES, a, b);
+
+    database.execute("DELETE FROM supervised_entry WHERE cluster_name <> '#store'");
+
+    assertUnavailable(a, NAMES, "SUPV04610");
+    assertThat(a.problems().affectedByKind()).containsKey("store-lost-rows");
+    assertThat(a.slot.current().orElseThrow().acceptLostRows()).isTrue();
+    await().atMost(SOON).until(() -> !a.problems().affectedByKind().containsKey("store-lost-rows"));
+    countTo(1, a);
+  }
+
+  /** The deadline is longer than any test may take, so a call that waits for it fails the test. */
+  private static void assertUnavailable(ClusterSupervisor node, List<String> names, String cause) {
+    names.forEach(name -> assertThat(node.child(StoredCounter.class, name)
+            .within(Duration.ofHours(1))
+            .callAsync(counter -> counter.add(1)))
+        .failsWithin(SOON)
+        .withThrowableThat()
+        .havingCause()
+        .isInstanceOf(NotExecutedException.class)
+        .withMessageContaining(cause));
+  }
+
+  @Test
+  void nodes_without_the_database_and_an_indexed_table_never_share_a_cluster(@TempDir Path folder) {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    ClusterOptions storeless = storeless();
+
+    assertThatThrownBy(() -> start("b", storeless)).hasMessageContaining("SUPV07112");
+    assertThatThrownBy(() -> start(
+            "b", storeless.with(Store.in(folder, storeless.name(), 4, false, Clock.systemUTC()))))
+        .hasMessageContaining("SUPV07112");
+    countTo(2, a);
+    a.close();
+
+    ClusterSupervisor first = start("b", storeless);
+    countTo(1, first);
+    assertThatThrownBy(() -> start("a", true)).hasMessageContaining("SUPV07113");
+    first.close();
+    countTo(3, start("a", true));
+  }
+
   /** A later release of its bean may be stateless, and start during an outage with the record that the data grid has. */
   @Test
   void a_woken_child_of_start_child_returns_its_reminders_to_the_data_grid() {
@@ -315,18 +388,26 @@ class ArchivedChildrenTest {
                     RegistryInspector.isUnresolved(member.slot.current().orElseThrow(), name))));
   }
 
-  private ClusterSupervisor start(String name, boolean refuse) {
+  private ClusterOptions storeless() {
     ClusterOptions usual = nodes.options();
+    return new ClusterOptions(usual.name(), usual.discovery(), 4, false, usual.startTimeout());
+  }
+
+  private ClusterSupervisor start(String name, boolean refuse) {
     DataSource source = Intercepted.of(DataSource.class, table, (operation, arguments, real) -> {
       if (outage && operation.getName().startsWith("execute")) {
         throw new SQLException("connection lost", "08006");
       }
       return real.proceed();
     });
-    ClusterOptions options = new ClusterOptions(
-            usual.name(), usual.discovery(), 4, false, usual.startTimeout())
-        .with(Store.in(() -> source, usual.name(), 4, Clock.systemUTC())
-            .with(new FailurePolicy(refuse, SOON, SOON)));
+    ClusterOptions options = storeless();
+    return start(
+        name,
+        options.with(Store.in(() -> source, options.name(), 4, Clock.systemUTC())
+            .with(new FailurePolicy(refuse, SOON, SOON))));
+  }
+
+  private ClusterSupervisor start(String name, ClusterOptions options) {
     return nodes.start(
         nodes
             .configuration()

@@ -156,4 +156,12 @@ public interface ClusterLog extends BasicLogger {
           + " that io.supervised:supervised-bom selects")
   StartupException incompatibleLibraries(
       String infinispan, String jgroups, String reason, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7120,
+      value =
+          "This node has replaced %d connections to other nodes so far, because the delivery of a message blocked their threads."
+              + " No message is lost, but calls are delayed. If the number keeps rising, check the load and the pauses of this node")
+  void connectionsReplaced(long count);
 }

@@ -12,6 +12,7 @@ import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,9 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
   void proveDatabases(DatabaseProof proof) {
     try {
       proof.beforeJoin(configuration.cluster().startTimeout(), grid::size);
+      if (configuration.cluster().store().filter(store -> !store.isShared()).isPresent()) {
+        proof.requireNoSoleCopy(); // a node without any store opens the data only as a member
+      }
     } catch (InterruptedException stop) {
       throw interrupted();
     }
@@ -39,7 +43,13 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
 
   void proveDatabasesToMembers(DatabaseProof proof) {
     try {
-      proof.afterJoin(configuration.cluster().startTimeout(), otherMembers(loop.state()));
+      List<Member> others = otherMembers(loop.state());
+      proof.afterJoin(configuration.cluster().startTimeout(), others);
+      if (!StoreComparison.usesDatabase(loop.state().self())) {
+        proof.requireNoSoleCopy(others.stream()
+            .filter(member -> member.labels().contains(SegmentMaintenance.ARCHIVE_LABEL))
+            .toList());
+      }
     } catch (InterruptedException stop) {
       throw interrupted();
     }

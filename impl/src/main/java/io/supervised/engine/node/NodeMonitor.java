@@ -83,6 +83,9 @@ public final class NodeMonitor {
   private void watchDatabases() {
     StoreComparison stores = new StoreComparison();
     DatabaseProof proof = parts.connections.proof();
+    MissingKeys keys = new MissingKeys(ProtocolSetup.databases(parts.configuration));
+    parts.lifecycle.reportsOne(keys::problem);
+    parts.lifecycle.everyBlocking(MissingKeys.INTERVAL, keys::check);
     parts.lifecycle.reportsOne(proof::problem);
     parts.lifecycle.reportsOne(() -> stores.compare(parts.loop.state().members()));
     parts.lifecycle.everyBlocking(DATABASE_CHECK_INTERVAL, () -> {

@@ -12,6 +12,7 @@ import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -27,6 +28,7 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SharedSignal;
@@ -477,7 +479,7 @@ public final class NodeWiring {
             this::lacks,
             () -> onDemand,
             this::givenUp,
-            host.problems()::startFailure,
+            this::startFailure,
             connections.network()::certificateOf),
         new NodeCallees(name, host, segments, registrar -> services.apply(registrar)),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
@@ -505,6 +507,16 @@ public final class NodeWiring {
   /** Checks the lease last, because this node's view of its segments is accurate only while the lease is valid. */
   private boolean lacks(String child) {
     return segments.lacks(child) && gate.isValid();
+  }
+
+  /** While the database has lost rows, each attempt counts as failed, so that a caller does not wait for its deadline. */
+  private Optional<StartFailure> startFailure(String child) {
+    return registry
+        .archive()
+        .flatMap(ArchiveReader::loss)
+        .filter(lost -> !RegistrarNames.isRegistrar(child) && segments.dependsOnArchive(child))
+        .map(lost -> new StartFailure(true, Long.toHexString(System.nanoTime()), lost))
+        .or(() -> host.problems().startFailure(child));
   }
 
   private Optional<String> givenUp(String child) {

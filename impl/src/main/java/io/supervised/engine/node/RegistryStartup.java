@@ -82,7 +82,8 @@ final class RegistryStartup {
               cluster::localEntries);
           return data;
         });
-    store.migrateWhile(() -> parts.loop.state().leads());
+    store.migrateWhile(() -> parts.loop.state().leads()
+        && parts.loop.state().members().stream().allMatch(StoreComparison::usesDatabase));
     parts.discarded.report(restored.discarded());
     marks = restored.marks();
     if (restored.lastRound() > 0) {

@@ -12,19 +12,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reports members whose kinds of store differ. They are not refused, so that a rolling restart can add or change the store.
+ * Reports members whose kinds of store differ. A rolling restart can add or change the store, until a database has the only copy of
+ * passivated children; {@link JoinSequence} then refuses a node without it.
  * Members of a release that does not announce its kind are not compared. Thread-safe.
  */
 final class StoreComparison {
 
   private static final String PREFIX = "supervised.store:";
+  private static final String DATABASE = "database";
 
   private Optional<Problem> problem = Optional.empty();
 
   /** The label by which a member announces its kind of store. */
   static String label(Optional<Store> store) {
-    return PREFIX
-        + store.map(used -> used.isShared() ? "database" : "directory").orElse("none");
+    return PREFIX + store.map(used -> used.isShared() ? DATABASE : "directory").orElse("none");
+  }
+
+  static boolean usesDatabase(Member member) {
+    return member.labels().contains(PREFIX + DATABASE);
   }
 
   /** Returns the problem while the kinds differ, and logs it when it begins. */

@@ -57,6 +57,11 @@ public final class ArchiveReader {
     return archive.isIndexed();
   }
 
+  /** As {@link EntryArchive#loss}. */
+  public Optional<String> loss() {
+    return archive.loss();
+  }
+
   /** The rows of those keys that the archive {@linkplain #covers covers} and has. */
   Map<String, byte[]> read(Collection<String> keys) {
     List<String> covered = keys.stream().filter(ArchiveReader::covers).toList();
@@ -81,8 +86,14 @@ public final class ArchiveReader {
     }
   }
 
+  /** If the caller that runs the query is interrupted, the next one repeats it. */
   private Map<String, byte[]> run(Batch batch) {
-    querying.lock();
+    try {
+      querying.lockInterruptibly();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      throw new StateUnavailableException(RegistryLog.LOG.queryInterrupted());
+    }
     try {
       if (batch.failure != null) {
         throw new StateUnavailableException(String.valueOf(batch.failure.getMessage()));
@@ -92,7 +103,9 @@ public final class ArchiveReader {
       }
       return batch.rows;
     } catch (StateUnavailableException failed) {
-      batch.failure = failed;
+      if (!Thread.currentThread().isInterrupted()) {
+        batch.failure = failed;
+      }
       throw failed;
     } finally {
       querying.unlock();
@@ -104,6 +117,12 @@ public final class ArchiveReader {
     return isIndexed()
         ? new SegmentListing(query(() -> archive.entries(segment, beans)), 0).decoded()
         : Map.of();
+  }
+
+  /** As {@link EntryArchive#entriesFrom}, which requires an indexed archive. */
+  List<Map<String, byte[]>> entriesFrom(
+      int first, Collection<String> beans, String prefix, int children) {
+    return query(() -> archive.entriesFrom(first, beans, prefix, children));
   }
 
   /** As {@link EntryArchive#forEachDue}; visits nothing until the archive is indexed. */

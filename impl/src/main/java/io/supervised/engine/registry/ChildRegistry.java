@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -188,7 +189,7 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** As {@link #state}, with its version. */
   public Optional<ChildEntry> stateEntry(String key) {
-    return currentState(key).entry();
+    return currentState(key, false).entry();
   }
 
   /**
@@ -198,12 +199,20 @@ public final class ChildRegistry implements AutoCloseable {
    */
   public record CurrentState(Optional<ChildEntry> entry, boolean archived) {}
 
-  /** As {@link #stateEntry}. */
-  public CurrentState currentState(String key) {
+  /**
+   * As {@link #stateEntry}.
+   *
+   * @param required whether the entry of the child records that it {@linkplain SupervisionHistory#hasState has a state}
+   * @throws io.supervised.StateUnavailableException if a required state is missing
+   */
+  public CurrentState currentState(String key, boolean required) {
     Optional<ChildEntry> copy = gridState(key);
     String stateKey = RegistryKey.stateOf(key);
     Optional<ChildEntry> row = Optional.ofNullable(rows(List.of(stateKey)).get(stateKey))
         .map(frame -> decodeState(stateKey, frame));
+    if (required && copy.isEmpty() && row.isEmpty()) {
+      throw RegistryLog.LOG.stateRowMissing(RegistryKey.name(key));
+    }
     boolean archived = row.isPresent() && (copy.isEmpty() || !copy.get().isNewerThan(row.get()));
     return new CurrentState(archived ? row : copy, archived);
   }
@@ -315,6 +324,22 @@ public final class ChildRegistry implements AutoCloseable {
   public Map<String, ChildEntry> in(int segment, Collection<String> beans) {
     Map<String, ChildEntry> rows = rowsIn(segment, beans);
     return overlay(rows, list(segment, true));
+  }
+
+  /**
+   * As {@link #in}, for one page of a listing that visits the segments in ascending order. If each selected child is on the page, the archive
+   * needs at most three statements.
+   *
+   * @param prefix as for {@link EntryArchive#entriesFrom}
+   * @param continues whether the page follows another one
+   */
+  public IntFunction<Map<String, ChildEntry>> forPage(
+      Collection<String> beans, String prefix, int size, boolean continues) {
+    if (archive.filter(ArchiveReader::isIndexed).isEmpty()) {
+      return segment -> in(segment, beans);
+    }
+    PageRows rows = new PageRows(archive.orElseThrow(), beans, prefix, size, continues);
+    return segment -> overlay(rows.in(segment), list(segment, true));
   }
 
   /** Precedes the read of the data grid, which keeps a child for minutes after its passivation. */

@@ -2,7 +2,9 @@ package io.supervised.engine.registry;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
@@ -18,6 +20,9 @@ public interface EntryArchive {
 
   /** Whether all rows are indexed, which {@link #entries}, {@link #forEachDue} and the counts require. Stays true. Never blocks. */
   boolean isIndexed();
+
+  /** The reason for which all queries fail, while the database has lost rows. Never blocks. */
+  Optional<String> loss();
 
   /** The stored entries of those keys that have one. */
   Map<String, byte[]> read(Collection<String> keys);
@@ -39,6 +44,15 @@ public interface EntryArchive {
    * @param beans unless empty, the passivated children of other beans are left out
    */
   Map<String, byte[]> entries(int segment, Collection<String> beans);
+
+  /**
+   * The entries of consecutive segments, in at most two statements: of as many segments as it takes to have a number of children, and of one at least.
+   *
+   * @param beans unless empty, the children of other beans are left out
+   * @param prefix unless empty, as for {@link #countEntities}; other children, and those that are placed, are left out
+   */
+  List<Map<String, byte[]>> entriesFrom(
+      int first, Collection<String> beans, String prefix, int children);
 
   /**
    * Visits the passivated children of a segment in the order of their due times, until the action returns false. A child with cron ticks or

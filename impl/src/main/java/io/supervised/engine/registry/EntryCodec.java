@@ -50,16 +50,20 @@ public final class EntryCodec {
     DesiredState.SavedState kept =
         entry.desired() instanceof DesiredState.SavedState state ? state : null;
     boolean temporary = entry.desired() instanceof DesiredState.Ended ended && ended.temporary();
+    boolean runsWithState = entry.shouldRun() && entry.history().hasState();
     write(
         entry.history(),
-        kept != null || temporary || entry.desired() instanceof DesiredState.Passivated,
+        kept != null
+            || temporary
+            || runsWithState
+            || entry.desired() instanceof DesiredState.Passivated,
         out);
     if (kept != null) {
       out.writeLong(kept.state().lineageRound());
-    } else if (temporary) {
+    } else if (temporary || runsWithState) {
       out.writeBoolean(true);
     } else if (entry.desired() instanceof DesiredState.Passivated passivated) {
-      out.writeBoolean(false);
+      out.writeBoolean(entry.history().hasState());
       out.writeUuid(passivated.startId());
       passivated.spec().write(out);
       if (!passivated.work().isNone()) {
@@ -84,8 +88,15 @@ public final class EntryCodec {
       DesiredState desired = desired(in);
       ChildInfo report = in.readBoolean() ? report(RegistryKey.name(key), in) : null;
       SupervisionHistory history = history(in);
+      // says that a tombstone is temporary, or that a child has a state
+      boolean flag =
+          !(desired instanceof DesiredState.SavedState) && in.remaining() > 0 && in.readBoolean();
+      ChildEntry entry =
+          new ChildEntry(withTrailingFields(desired, flag, in), decided, written, report, history);
       return Optional.of(
-          new ChildEntry(withTrailingFields(desired, in), decided, written, report, history));
+          flag && (entry.shouldRun() || entry.desired() instanceof DesiredState.Passivated)
+              ? new ChildEntry(entry.desired(), decided, written, report, history.withState(true))
+              : entry);
     } catch (NewerEntryException newer) {
       return Optional.empty();
     } catch (IOException malformed) {
@@ -226,10 +237,10 @@ public final class EntryCodec {
   }
 
   /** Reads the trailing fields. Previous versions recorded neither the round in which a state originated, nor which names can be purged. */
-  private static DesiredState withTrailingFields(DesiredState desired, WireInput in)
-      throws IOException {
+  private static DesiredState withTrailingFields(
+      DesiredState desired, boolean temporary, WireInput in) throws IOException {
     if (desired instanceof DesiredState.Ended ended) {
-      boolean temporary = in.remaining() > 0 && in.readBoolean();
+
       return ended.isLegacyPassivation() && in.remaining() > 0
           ? new DesiredState.Passivated(in.readUuid(), StoredSpec.read(in), work(in))
           : new DesiredState.Ended(ended.operation(), temporary);

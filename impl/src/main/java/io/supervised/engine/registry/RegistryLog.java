@@ -68,4 +68,25 @@ public interface RegistryLog extends BasicLogger {
       value =
           "Node '%s' stops without having handed over its copies of %d segments. Check the problem list of the remaining nodes")
   void handoffIncomplete(String node, int segments);
+
+  @Message(
+      id = 7100,
+      value =
+          "Table supervised_entry has lost the state row of child '%s', so the child does not start."
+              + " Put the row back from a dump, or terminate the child to give up its state")
+  StateUnavailableException stateRowMissing(String child);
+
+  @Message(
+      id = 7101,
+      value =
+          "The thread was interrupted while it waited for a query of table supervised_entry. Repeat the request if it is still needed")
+  String queryInterrupted();
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7102,
+      value =
+          "%d direct writes of this node were refused or not confirmed in time so far, and were repeated through the data grid."
+              + " This is normal while nodes join or leave. Otherwise it slows calls: check the network and the load of the other nodes")
+  void directWritesRepeated(long count);
 }

@@ -167,7 +167,8 @@ final class Activation {
     phase = Phase.STARTING;
     context
         .children()
-        .start(new StartRequest(name, index, record.spec(), next, startId, record.ticks()));
+        .start(new StartRequest(
+            name, index, record.spec(), next, startId, record.ticks(), record.hasState()));
   }
 
   void started(Token activation) {
@@ -218,7 +219,8 @@ final class Activation {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
       work = PendingWork.of(state);
-      return withDueTime(context.storage().writeState(name, stateEntry(state, unchangedSince)));
+      return withDueTime(
+          notingState(context.storage().writeState(name, stateEntry(state, unchangedSince))));
     }
     boolean endedHere = grant.owns(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
@@ -240,7 +242,21 @@ final class Activation {
       return writeState(activation, state, null);
     }
     work = PendingWork.of(state);
-    return withDueTime(WriteOutcome.REPLICATED.completed());
+    return withDueTime(notingState(WriteOutcome.REPLICATED.completed()));
+  }
+
+  /** The next write of the entry records the state, so that it costs no write of its own. */
+  private CompletionStage<WriteOutcome> notingState(CompletionStage<WriteOutcome> write) {
+    if (record.hasState() || !context.storage().recordsStates()) {
+      return write;
+    }
+    UUID owner = startId;
+    return write.thenApply(outcome -> {
+      if (outcome == WriteOutcome.REPLICATED && owner.equals(decision.startId())) {
+        record.stateStored();
+      }
+      return outcome;
+    });
   }
 
   /** The last snapshot follows the decision to passivate, and may change the time to wake the child. */

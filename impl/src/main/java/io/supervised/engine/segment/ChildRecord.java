@@ -38,6 +38,7 @@ final class ChildRecord {
   private String reason = "";
 
   private boolean givenUp;
+  private boolean hasState;
 
   ChildRecord(String name, StoredSpec spec, SegmentContext context) {
     this.name = name;
@@ -51,6 +52,7 @@ final class ChildRecord {
     spec = newSpec;
     restarts.adopt(entry);
     ticks = entry.history().ticks();
+    hasState = entry.history().hasState();
     group.adopt(entry.history().groupStatus());
     moveHistory = entry.history().moveHistory().after(moveHistory);
     reason = entry.report() == null ? reason : entry.report().reason().orElse("");
@@ -63,6 +65,7 @@ final class ChildRecord {
   void resetForNewStart(StoredSpec newSpec) {
     wake(newSpec);
     ticks = Map.of();
+    hasState = false;
   }
 
   /** Resets the record of a passivated child, but retains its cron ticks. */
@@ -106,6 +109,15 @@ final class ChildRecord {
     return true;
   }
 
+  /** As {@link SupervisionHistory#hasState}. */
+  boolean hasState() {
+    return hasState && context.storage().recordsStates();
+  }
+
+  void stateStored() {
+    hasState = true;
+  }
+
   /** The history of the child's moves. */
   MoveHistory moveHistory() {
     return moveHistory;
@@ -143,7 +155,8 @@ final class ChildRecord {
 
   /** The history that the next holder needs. */
   SupervisionHistory history() {
-    return new SupervisionHistory(restarts.recent(), ticks, group.status(), moveHistory);
+    return new SupervisionHistory(
+        restarts.recent(), ticks, group.status(), moveHistory, hasState());
   }
 
   /** The description of an activation in events. */

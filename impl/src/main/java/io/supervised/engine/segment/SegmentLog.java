@@ -85,4 +85,11 @@ public interface SegmentLog extends BasicLogger {
           "The operation is not acknowledged, because the store lacks the entry of child '%s' (supervised.store.on-failure=refuse)."
               + " It may still take effect. Repeat it when the store is available")
   StoreOutcomeUnknownException notStored(String child);
+
+  @Message(
+      id = 7130,
+      value =
+          "The passivated children of %d segments cannot be searched for due work: %s. Their reminders, messages, cron ticks"
+              + " and expiry wait until that succeeds. Remove the cause; the node keeps trying")
+  String notScanned(int segments, String cause);
 }

@@ -60,6 +60,11 @@ public interface SegmentStorage {
     return false;
   }
 
+  /** Whether the entries of the segment record that their children have a state. */
+  default boolean recordsStates() {
+    return false;
+  }
+
   /** Whether a database has every acknowledged write of the segment, and may have the only copy of its passivated children. */
   default boolean isArchived() {
     return false;

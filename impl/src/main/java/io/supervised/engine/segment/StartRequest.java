@@ -12,6 +12,7 @@ import java.util.UUID;
  * @param index number among its bean's instances, from 0
  * @param startId operation by which it was started, zero if its bean declares it
  * @param ticks the time of the last cron tick that has run, by method
+ * @param hasState whether the store is known to have a state of the child
  */
 public record StartRequest(
     String child,
@@ -19,4 +20,5 @@ public record StartRequest(
     StoredSpec spec,
     Token token,
     UUID startId,
-    Map<String, Instant> ticks) {}
+    Map<String, Instant> ticks,
+    boolean hasState) {}

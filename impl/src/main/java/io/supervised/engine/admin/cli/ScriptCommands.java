@@ -31,6 +31,7 @@ final class ScriptCommands {
       if (upgrade) {
         return print(
             "-- Run each statement in a transaction of its own. The nodes can keep running.\n"
+                + "-- If a statement fails because it has waited a second for a lock, continue with it later.\n"
                 + EntryIndexes.script(dialect, true));
       }
       StringBuilder script = new StringBuilder("""

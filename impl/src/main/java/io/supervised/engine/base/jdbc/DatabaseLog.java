@@ -73,4 +73,33 @@ public interface DatabaseLog extends BasicLogger {
       value = ". The connection probably passes through PgBouncer in transaction mode: add"
           + " prepareThreshold=0 to the JDBC URL")
   String pgBouncerAdvice();
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7110,
+      value =
+          "This edition of the database cannot build index %s online, so the store's writes wait until it is built."
+              + " Durable calls can fail meanwhile; repeat them afterwards")
+  void offlineBuild(String index);
+
+  @Message(
+      id = 7111,
+      value =
+          "These tables have no primary key: %s. A restore under running nodes causes this. Without the key, rows can be duplicated,"
+              + " an outdated state can be read, and two clusters can form. Stop all nodes, and restore the dump again")
+  String keysMissing(String tables);
+
+  @Message(
+      id = 7112,
+      value =
+          "This node is refused, because it has no supervised.store.data-source, and node '%s' keeps passivated children in the"
+              + " database alone. This node would start them empty. Give it the supervised.store settings of the other nodes")
+  StartupException tableRequired(String node);
+
+  @Message(
+      id = 7113,
+      value =
+          "This node is refused, because its database has the only copy of passivated children, and node '%s' has no"
+              + " supervised.store.data-source and would start them empty. Stop that node, and give it the supervised.store settings of this one")
+  StartupException tableIgnored(String node);
 }

@@ -46,6 +46,21 @@ public enum Dialect {
         : " OFFSET 0 ROWS FETCH FIRST " + rows + " ROWS ONLY";
   }
 
+  /** The expression for the length of a binary column. */
+  public String byteLength(String column) {
+    return switch (this) {
+          case SQLSERVER -> "DATALENGTH";
+          case POSTGRESQL, MARIADB, MYSQL, H2 -> "OCTET_LENGTH";
+          case ORACLE, STANDARD -> "LENGTH";
+        }
+        + "(" + column + ")";
+  }
+
+  /** Makes a text sort by the rules by which it compares. Oracle otherwise sorts by the client's language, and compares in binary. */
+  public String comparable(String text) {
+    return this == ORACLE ? "NLSSORT(" + text + ", 'NLS_SORT=BINARY')" : text;
+  }
+
   String bytesType() {
     return bytesType;
   }

@@ -8,6 +8,8 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -26,12 +28,17 @@ public final class EntryIndexes {
 
   private record Index(String name, String columns) {
 
-    /** PostgreSQL leaves out the states, which are most of the writes. */
+    /** PostgreSQL leaves out the states, which are most of the writes. MariaDB and MySQL always build online. */
     String create(Dialect dialect, boolean online) {
       boolean postgres = dialect == Dialect.POSTGRESQL;
       return "CREATE INDEX " + (postgres && online ? "CONCURRENTLY " : "") + name
           + " ON supervised_entry (cluster_name, status, " + columns + ")"
-          + (postgres ? " WHERE status < 2" : "");
+          + switch (dialect) {
+            case POSTGRESQL -> " WHERE status < 2";
+            case ORACLE -> online ? " ONLINE" : "";
+            case SQLSERVER -> online ? " WITH (ONLINE = ON)" : "";
+            default -> "";
+          };
     }
   }
 
@@ -40,14 +47,26 @@ public final class EntryIndexes {
       new Index("supervised_entry_bean", "bean_hash, supervisor_hash, type_hash"),
       new Index("supervised_entry_round", "round_no"));
 
+  /** The error codes of the editions that cannot build an index online. */
+  private static final Map<Dialect, Integer> NO_ONLINE_BUILD =
+      Map.of(Dialect.ORACLE, 439, Dialect.SQLSERVER, 1712);
+
   private EntryIndexes() {}
 
   /** The statements that index a new table, or with {@code upgrade}, that add the columns and indexes to a table that is in use. */
   public static String script(Dialect dialect, boolean upgrade) {
-    return (upgrade ? alter(dialect) + ";\n" : "")
+    return (upgrade ? BriefLockWait.script(dialect, alter(dialect)) : "")
         + INDEXES.stream()
-            .map(index -> index.create(dialect, upgrade) + ";\n")
+            .map(index -> index.create(dialect, upgrade))
+            .map(ddl -> upgrade && blocksWhileWaiting(dialect)
+                ? BriefLockWait.script(dialect, ddl)
+                : ddl + ";\n")
             .collect(Collectors.joining());
+  }
+
+  /** A concurrent build of PostgreSQL waits for all older transactions, but no write queues behind it. A timeout would only discard its work. */
+  private static boolean blocksWhileWaiting(Dialect dialect) {
+    return dialect != Dialect.POSTGRESQL;
   }
 
   private static String alter(Dialect dialect) {
@@ -75,15 +94,7 @@ public final class EntryIndexes {
   /** Adds the columns if they are missing. Waits only briefly for the lock, since all writes queue behind the statement. */
   public static void addColumns(Connection connection) throws SQLException {
     if (!hasColumns(connection)) {
-      Dialect dialect = Dialect.of(connection);
-      execute(
-          connection,
-          switch (dialect) {
-                case POSTGRESQL -> "SET LOCAL lock_timeout = '500ms'; ";
-                case MARIADB -> "SET STATEMENT lock_wait_timeout = 1 FOR ";
-                default -> "";
-              }
-              + alter(dialect));
+      BriefLockWait.execute(connection, alter(Dialect.of(connection)));
     }
   }
 
@@ -92,12 +103,28 @@ public final class EntryIndexes {
     Dialect dialect = Dialect.of(connection);
     Set<String> usable = usable(connection, dialect);
     for (Index index : INDEXES) {
-      if (!usable.contains(index.name())) {
-        if (dialect == Dialect.POSTGRESQL) { // an interrupted build leaves an invalid index
-          execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + index.name());
-        }
+      if (usable.contains(index.name())) {
+        continue;
+      }
+      if (blocksWhileWaiting(dialect)) {
+        build(connection, dialect, index);
+      } else { // an interrupted build leaves an invalid index
+        execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + index.name());
         execute(connection, index.create(dialect, true));
       }
+    }
+  }
+
+  private static void build(Connection connection, Dialect dialect, Index index)
+      throws SQLException {
+    try {
+      BriefLockWait.execute(connection, index.create(dialect, true));
+    } catch (SQLException failed) {
+      if (!Objects.equals(NO_ONLINE_BUILD.get(dialect), failed.getErrorCode())) {
+        throw failed;
+      }
+      DatabaseLog.LOG.offlineBuild(index.name());
+      BriefLockWait.execute(connection, index.create(dialect, false));
     }
   }
 

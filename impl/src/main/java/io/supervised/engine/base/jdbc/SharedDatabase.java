@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -18,9 +19,19 @@ public final class SharedDatabase {
 
   private final DatabaseRole role;
   private final TransactionRunner transactions;
+  private final Optional<TransactionRunner.Work<Boolean>> soleCopy;
 
   /** The supplier is asked for each connection. */
   public SharedDatabase(DatabaseRole role, Supplier<DataSource> dataSource) {
+    this(role, dataSource, Optional.empty());
+  }
+
+  /** {@code soleCopy} implements {@link #isSoleCopy}; it is empty for a database that never has the only copy. */
+  public SharedDatabase(
+      DatabaseRole role,
+      Supplier<DataSource> dataSource,
+      Optional<TransactionRunner.Work<Boolean>> soleCopy) {
+    this.soleCopy = soleCopy;
     this.role = role;
     this.transactions = new TransactionRunner(dataSource, role.markTable());
   }
@@ -45,6 +56,24 @@ public final class SharedDatabase {
       }
       return unusable;
     });
+  }
+
+  /** The names of those tables of the role that have no primary key. */
+  public List<String> tablesWithoutKey(Duration limit) throws Exception {
+    return transactions.withoutSetup(limit, connection -> {
+      List<String> names = new ArrayList<>();
+      for (TableDefinition table : role.tables()) {
+        if (KeyCheck.lacksKey(connection, table)) {
+          names.add(table.name());
+        }
+      }
+      return names;
+    });
+  }
+
+  /** Whether the database has the only copy of passivated children, so that every member must use it. */
+  public boolean isSoleCopy(Duration limit) throws Exception {
+    return soleCopy.isPresent() && transactions.within(limit, soleCopy.get());
   }
 
   static boolean isInProcess(String url) {

@@ -31,7 +31,9 @@ import java.util.function.IntSupplier;
  * Proves that this node and the others use the same databases: one node commits a new mark, and the other must find it. An
  * identifier that is stored permanently would not do, because a dump copies it.
  *
- * <p>A node answers before it asks, so of two nodes that start together, at least one asks the other. Thread-safe.
+ * <p>A node answers before it asks, so of two nodes that start together, at least one asks the other.
+ *
+ * <p>Nodes with and without the store's database can form a cluster, unless that database has the only copy of passivated children. Thread-safe.
  */
 public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
 
@@ -40,6 +42,9 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
 
   /** After that, the data grid has dropped a frozen node, and the silent address is that of a host that is off. */
   private static final int LEASES_FOR_SILENT_NODES = 3;
+
+  /** The key of the question whether the store's database {@linkplain SharedDatabase#isSoleCopy has the only copy}, and of its answer. */
+  private static final String SOLE_COPY = "sole-copy";
 
   private final String name;
   private final List<SharedDatabase> databases;
@@ -69,6 +74,9 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
 
   @Override
   public Map<String, String> answer(NodeId requester, Map<String, String> marks) {
+    if (marks.containsKey(SOLE_COPY)) {
+      return Map.of(SOLE_COPY, String.valueOf(mayHaveSoleCopy()), ProofRound.NODE, name);
+    }
     Map<String, String> answer = new HashMap<>();
     for (SharedDatabase database : databases) {
       String mark = marks.get(database.role().name());
@@ -90,6 +98,49 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
     } catch (Exception failed) {
       return SqlErrors.describe(failed);
     }
+  }
+
+  /** True if the database does not answer. */
+  private boolean mayHaveSoleCopy() {
+    try {
+      for (SharedDatabase database : databases) {
+        if (database.isSoleCopy(limit(database))) {
+          return true;
+        }
+      }
+      return false;
+    } catch (Exception failed) {
+      DatabaseLog.LOG.debug("the marker of the table was not read", failed);
+      return true;
+    }
+  }
+
+  /**
+   * For a node without the store's database: asks every node that this one knows of whether the cluster depends on it.
+   *
+   * @throws io.supervised.StartupException if one says so
+   */
+  public void requireNoSoleCopy() throws InterruptedException {
+    for (Inquiry.Reply reply : askForSoleCopy(network.others())) {
+      if (Boolean.parseBoolean(reply.answer().get(SOLE_COPY))) {
+        throw DatabaseLog.LOG.tableRequired(String.valueOf(reply.answer().get(ProofRound.NODE)));
+      }
+    }
+  }
+
+  /** The same for members that use the database with {@code refuse}. Each must deny it, which one of release 796a1f22 cannot. */
+  public void requireNoSoleCopy(List<Member> strict) throws InterruptedException {
+    List<Inquiry.Reply> replies =
+        askForSoleCopy(strict.stream().map(Member::address).toList());
+    for (int i = 0; i < replies.size(); i++) {
+      if (!"false".equals(replies.get(i).answer().get(SOLE_COPY))) {
+        throw DatabaseLog.LOG.tableRequired(strict.get(i).name());
+      }
+    }
+  }
+
+  private List<Inquiry.Reply> askForSoleCopy(List<Address> addresses) throws InterruptedException {
+    return ProofRound.inquire(addresses, () -> Map.of(SOLE_COPY, ""), network, threads);
   }
 
   /** A slow tie-breaker must not delay a start for long. */
@@ -122,6 +173,12 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
       List<String> differences = round.differences(confirmed);
       if (!differences.isEmpty()) {
         throw DatabaseLog.LOG.refused(String.join("; ", differences));
+      }
+      // a member that shares the database keeps such a node out, which is then only trying to start
+      if (!confirmed.contains(DatabaseRole.STORE)
+          && !round.withoutStore().isEmpty()
+          && mayHaveSoleCopy()) {
+        throw DatabaseLog.LOG.tableIgnored(round.withoutStore().get(0));
       }
       if (!round.requiredWriteFailures().isEmpty()) {
         throw DatabaseLog.LOG.unproven(String.join("; ", round.requiredWriteFailures()));

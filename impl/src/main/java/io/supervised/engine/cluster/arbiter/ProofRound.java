@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -62,18 +63,32 @@ final class ProofRound {
 
   void ask(Collection<Address> addresses, PeerNetwork network, ExecutorService threads)
       throws InterruptedException {
+    try {
+      replies.addAll(inquire(addresses, this::writeMarks, network, threads));
+    } finally {
+      databases.forEach(this::removeMark);
+    }
+  }
+
+  /** Asks all addresses at once, and returns their replies in the same order. */
+  static List<Reply> inquire(
+      Collection<Address> addresses,
+      Supplier<Map<String, String>> question,
+      PeerNetwork network,
+      ExecutorService threads)
+      throws InterruptedException {
     List<Callable<Reply>> inquiries = addresses.stream()
-        .<Callable<Reply>>map(address -> () -> network.inquire(address, this::writeMarks))
+        .<Callable<Reply>>map(address -> () -> network.inquire(address, question))
         .toList();
+    List<Reply> replies = new ArrayList<>();
     try {
       for (Future<Reply> reply : threads.invokeAll(inquiries)) {
         replies.add(reply.get());
       }
     } catch (ExecutionException failed) {
       throw new IllegalStateException(failed.getCause());
-    } finally {
-      databases.forEach(this::removeMark);
     }
+    return replies;
   }
 
   /** The first node that responds causes the writes, so a node that is alone makes none. */
@@ -143,6 +158,16 @@ final class ProofRound {
         .entrySet()
         .stream()
         .map(missing -> DatabaseLog.LOG.markMissing(missing.getKey().key(), missing.getValue()))
+        .toList();
+  }
+
+  /** The names of the nodes that were asked about the store's database, and have none. */
+  List<String> withoutStore() {
+    String role = DatabaseRole.STORE.name();
+    return replies.stream()
+        .map(Reply::answer)
+        .filter(answer -> marks.containsKey(role) && !answer.containsKey(role))
+        .flatMap(answer -> Stream.ofNullable(answer.get(NODE)))
         .toList();
   }
 

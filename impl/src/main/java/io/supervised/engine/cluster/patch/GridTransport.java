@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.cluster.ClusterLog;
 import io.supervised.engine.core.Member;
 import java.io.DataInput;
@@ -47,6 +48,7 @@ public final class GridTransport extends TCP {
   private @Nullable ExecutorService connecting;
   private @Nullable PendingConnections pendingConnections;
   private @Nullable Future<?> brokenConnectionCheck;
+  private final FallbackCounter replaced = new FallbackCounter(ClusterLog.LOG::connectionsReplaced);
   private long lastCheckNanos;
   private final LinkProbe probe = new LinkProbe(this);
   private volatile boolean isolated;
@@ -196,6 +198,7 @@ public final class GridTransport extends TCP {
     srv.forAllConnections((peer, connection) -> {
       if (peer.equals(address)) {
         ClusterLog.LOG.debugf("a delivery from %s blocks, so its connection is replaced", member);
+        replaced.count();
         srv.closeConnection(connection);
       }
     });

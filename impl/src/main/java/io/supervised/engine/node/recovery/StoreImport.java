@@ -117,6 +117,7 @@ final class StoreImport {
     });
     BooleanSupplier patient = isLarge() && !replicated ? patience() : () -> false;
     for (Map<String, byte[]> batch : direct.finish(patient)) {
+      EngineLog.LOG.importRepeated(node, batch.size());
       repair(batch, map);
     }
     return restorer.discarded();
@@ -168,6 +169,7 @@ final class StoreImport {
     ordinary.keySet().removeIf(RegistryKey::isInternal);
     DirectImport.Outcome outcome = direct.send(ordinary);
     if (outcome == DirectImport.Outcome.UNCONFIRMED) {
+      EngineLog.LOG.importRepeated(node, ordinary.size());
       repair(ordinary, map);
     }
     Map<String, byte[]> rest = new HashMap<>(entries);

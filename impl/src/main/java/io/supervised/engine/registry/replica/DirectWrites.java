@@ -2,6 +2,7 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -79,6 +80,8 @@ public final class DirectWrites implements FrameChannel.Receiver {
   private final Map<UUID, SendQueue> queues = new ConcurrentHashMap<>();
   private final Map<Long, Write> inFlight = new ConcurrentHashMap<>();
   private final AtomicBoolean sweepScheduled = new AtomicBoolean();
+  private final FallbackCounter repeated =
+      new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
 
   /** A node that restarts on the application's channel has the same address, and must not accept replies to its predecessor. */
   private final AtomicLong ids = new AtomicLong(System.nanoTime());
@@ -163,6 +166,7 @@ public final class DirectWrites implements FrameChannel.Receiver {
   private void fail(long id) {
     Write write = inFlight.remove(id);
     if (write != null) {
+      repeated.count();
       write.outcome.ended(false);
     }
   }

@@ -46,8 +46,13 @@ final class DatabaseLocation implements StoreLocation {
     this.transactions = new TransactionRunner(dataSource, EntryTable.DEFINITION);
   }
 
-  SharedDatabase shared() {
-    return new SharedDatabase(DatabaseRole.STORE, dataSource);
+  SharedDatabase shared(FailurePolicy policy) {
+    List<String> ids =
+        List.of(table.markerId(), EntryTable.BOOKKEEPING.id(LossDetector.witnessKey(table)));
+    TransactionRunner.Work<Boolean> indexed =
+        connection -> !table.contents(connection, ids).isEmpty();
+    return new SharedDatabase(
+        DatabaseRole.STORE, dataSource, policy.refuses() ? Optional.of(indexed) : Optional.empty());
   }
 
   TransactionalRows transactionalRows(FailurePolicy policy) {
@@ -102,8 +107,7 @@ final class DatabaseLocation implements StoreLocation {
     private final boolean refuses;
     private final TableMigration migration = new TableMigration(
         table, new TransactionRunner(dataSource, EntryTable.DEFINITION), TableMigration.SETTLING);
-    private final RollbackDetector timeline =
-        new RollbackDetector(table, () -> stale.set(true), migration::observe);
+    private final RollbackDetector timeline;
     private final RowWriter writer;
 
     /** Separate, so that checks which hang do not count against the writes. */
@@ -116,6 +120,8 @@ final class DatabaseLocation implements StoreLocation {
     private volatile Map<String, byte[]> known = Map.of();
 
     TableBackend(FailurePolicy policy) {
+      this.timeline =
+          new RollbackDetector(table, policy.refuses(), () -> stale.set(true), migration::observe);
       this.writer = new RowWriter(table, timeline, policy.refuses());
       this.limit = policy.hardLimit();
       this.refuses = policy.refuses();
@@ -125,8 +131,9 @@ final class DatabaseLocation implements StoreLocation {
       return migration;
     }
 
-    EntryArchive archive(Function<EntryChange, CompletionStage<Void>> writes) {
+    EntryArchive archive(String node, Function<EntryChange, CompletionStage<Void>> writes) {
       return new TableArchive(
+          node,
           table,
           new TransactionRunner(dataSource, EntryTable.DEFINITION),
           limit,
@@ -152,9 +159,9 @@ final class DatabaseLocation implements StoreLocation {
     /** As {@link #read}, for entries that no node has in memory. */
     void reload(BiConsumer<String, byte[]> action) throws Exception {
       boolean skips = skipsArchivedRows();
-      if (skips) {
+      if (refuses) {
         checks.inAnyMode(READ_TIMEOUT, connection -> {
-          timeline.losses().raiseFloor(connection, timeline.stamp(connection));
+          timeline.protectLoad(connection, skips);
           return true;
         });
       }
@@ -211,7 +218,7 @@ final class DatabaseLocation implements StoreLocation {
 
     void stamp(Duration timeout) throws Exception {
       checks.inAnyMode(timeout, connection -> {
-        timeline.stamp(connection);
+        timeline.stampAndMark(connection);
         return true;
       });
     }

@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.base.jdbc.TableDefinition;
 import io.supervised.engine.base.jdbc.Tables;
@@ -93,6 +94,11 @@ final class EntryTable {
             TombstoneHorizon.RESIDENT_NAME, segments.applyAsInt(key), segments));
   }
 
+  /** The value of the column {@code segment_no} for a key. */
+  int segmentOf(String key) {
+    return requireNonNull(segmentOfKey, "not indexing").applyAsInt(key);
+  }
+
   void detectColumns(Connection connection) throws SQLException {
     hasColumns = EntryIndexes.hasColumns(connection);
   }
@@ -119,8 +125,7 @@ final class EntryTable {
   List<@Nullable Object> values(Row row, List<Column> columns) {
     List<@Nullable Object> values = new ArrayList<>(List.of(row.newness(), content(row)));
     if (columns.size() > values.size()) {
-      values.addAll(RowIndex.values(
-          row, requireNonNull(segmentOfKey).applyAsInt(row.change().key())));
+      values.addAll(RowIndex.values(row, segmentOf(row.change().key())));
     }
     return values;
   }
@@ -165,20 +170,21 @@ final class EntryTable {
     return contents;
   }
 
-  /** Those of the ids whose rows hold an entry of this cluster, and lack current index columns. */
-  List<String> stale(Connection connection, List<String> ids) throws SQLException {
-    List<String> stale = new ArrayList<>();
+  /** The sizes in bytes, by id, of those rows that hold an entry of this cluster, and lack current index columns. */
+  Map<String, Long> stale(Connection connection, List<String> ids) throws SQLException {
+    Map<String, Long> stale = new HashMap<>();
     // not in the WHERE clause, where the condition could lure the planner from the primary key
     byId(
         connection,
-        "id, cluster_name, CASE WHEN " + RowIndex.STALE + " THEN 1 ELSE 0 END",
+        "id, cluster_name, CASE WHEN " + RowIndex.STALE + " THEN "
+            + Dialect.of(connection).byteLength("content") + " ELSE -1 END",
         ids,
         "",
         row -> {
-          if (row.getInt(3) == 1
+          if (row.getLong(3) >= 0
               && origin.cluster().equals(row.getString(2))
               && !markerId.equals(row.getString(1))) {
-            stale.add(row.getString(1));
+            stale.put(row.getString(1), row.getLong(3));
           }
         });
     return stale;

@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Before a node relies on the table alone for a row, it raises the <em>floor</em> to a stamp that was committed after that row. The floor is
  * a reserved row, which all nodes remember. A {@link Timeline} that lacks the floor proves a loss. The node that sees this marks the floor as lost,
  * so that the loss survives a restart of all nodes. An operator accepts it with a stamp of {@link Timeline#OPERATOR} and a new
- * floor. Thread-safe.
+ * floor.
+ *
+ * <p>Deleting the rows of a cluster leaves the reserved rows intact, but removes the marker of the {@link TableMigration}. A further reserved row,
+ * the <em>witness</em>, therefore records that the marker has existed. It holds the number of the last stamp at that time, so that an acceptance
+ * invalidates it. A floor and a valid witness without a marker also prove a loss. Thread-safe.
  */
 final class LossDetector {
 
@@ -36,6 +40,9 @@ final class LossDetector {
   private final String timelineId;
   private final String floorKey;
   private final String floorId;
+  private final String witnessKey;
+  private final String witnessId;
+  private final boolean archives;
   private final long origin = System.nanoTime();
 
   /** The last stamp of the timeline, by the time since {@link #origin} at which this node last began to read it. */
@@ -50,23 +57,48 @@ final class LossDetector {
   private boolean markPending;
   private volatile @Nullable Problem problem;
 
-  LossDetector(EntryTable table) {
+  /** {@code archives} says that the table may have the only copy of a passivated child. */
+  LossDetector(EntryTable table, boolean archives) {
+    this.archives = archives;
+    this.witnessKey = witnessKey(table);
+    this.witnessId = EntryTable.BOOKKEEPING.id(witnessKey);
     this.table = table;
     this.timelineId = EntryTable.BOOKKEEPING.id(RollbackDetector.key(table));
     this.floorKey = "floor:" + table.origin().cluster();
     this.floorId = EntryTable.BOOKKEEPING.id(floorKey);
   }
 
+  static String witnessKey(EntryTable table) {
+    return "witness:" + table.origin().cluster();
+  }
+
   /**
    * The result of {@link #read}.
    *
    * @param contents by id
+   * @param marker the content of the marker by its id; empty if there is none
    * @param floor the newness of the floor's row; null if there is none
+   * @param witness the newness of the witness; null if there is none
    */
   record Reading(
       Map<String, byte[]> contents,
+      Map<String, byte[]> marker,
       Timeline timeline,
-      @Nullable String floor) {}
+      @Nullable String floor,
+      @Nullable String witness) {
+
+    private long acceptance() {
+      return timeline.lastOf(Timeline.OPERATOR).orElse(0);
+    }
+
+    private boolean isWitnessed() {
+      return witness != null && Long.parseLong(witness) >= acceptance();
+    }
+
+    boolean isMarkerLost() {
+      return marker.isEmpty() && isWitnessed();
+    }
+  }
 
   /** Reads rows, and checks the floor in the last of the same statements, so that a lost row is never taken for current. */
   Reading read(Connection connection, Collection<String> ids) throws SQLException {
@@ -78,13 +110,15 @@ final class LossDetector {
     }
     long begun = System.nanoTime() - origin;
     List<String> all = new ArrayList<>(ids);
-    all.addAll(List.of(timelineId, floorId));
+    all.addAll(List.of(witnessId, table.markerId(), timelineId, floorId));
     Map<String, byte[]> contents = table.contents(connection, all);
-    byte[] floorRow = reserved(contents, floorId);
+    byte[] marker = contents.remove(table.markerId());
     Reading reading = new Reading(
         contents,
+        marker == null ? Map.of() : Map.of(table.markerId(), marker),
         Timeline.decode(reserved(contents, timelineId)),
-        floorRow == null ? null : new String(floorRow, US_ASCII));
+        text(reserved(contents, floorId)),
+        text(reserved(contents, witnessId)));
     observe(reading, required, changesBefore);
     history.put(
         begun - begun % Duration.ofSeconds(1).toNanos(), reading.timeline().last());
@@ -97,12 +131,31 @@ final class LossDetector {
     return content == null ? null : EntryTable.BOOKKEEPING.decode(id, content).getValue();
   }
 
+  private static @Nullable String text(byte @Nullable [] content) {
+    return content == null ? null : new String(content, US_ASCII);
+  }
+
+  private static Row row(String id, String key, String text) {
+    return new Row(id, text, EntryChange.write(key, text.getBytes(US_ASCII)));
+  }
+
+  /** Writes the witness, if a reading shows the marker without one. */
+  void witness(Connection connection, Reading reading) throws SQLException {
+    if (archives && !reading.marker().isEmpty() && !reading.isWitnessed()) {
+      Row witness =
+          row(witnessId, witnessKey, Long.toString(reading.timeline().last().number()));
+      // fails only if another node has just written it
+      var unused =
+          RowStatements.own(EntryTable.BOOKKEEPING, connection).replace(witness, reading.witness());
+    }
+  }
+
   private synchronized void observe(Reading reading, Stamp required, long changesBefore) {
     if (changes != changesBefore) {
       return;
     }
     String stored = reading.floor();
-    long acceptance = reading.timeline().lastOf(Timeline.OPERATOR).orElse(0);
+    long acceptance = reading.acceptance();
     if (acceptance > lastAcceptance) { // it covers all that this node has seen before
       lastAcceptance = acceptance;
       changes++;
@@ -111,6 +164,9 @@ final class LossDetector {
     } else if (reading.timeline().lacks(required)) {
       markPending = true;
       floor = Stamp.NONE;
+    }
+    if (archives && stored != null && !stored.startsWith(LOST) && reading.isMarkerLost()) {
+      markPending = true;
     }
     if (stored != null && !markPending) {
       remember(Stamp.parse(stored.replace(LOST, "")));
@@ -187,7 +243,7 @@ final class LossDetector {
         return;
       }
       var unused = statements.replace( // the next reading shows the outcome
-          new Row(floorId, next, EntryChange.write(floorKey, next.getBytes(US_ASCII))), stored);
+          row(floorId, floorKey, next), stored);
     }
     throw new SQLException("the floor row changed during each of " + ATTEMPTS + " attempts");
   }

@@ -37,6 +37,7 @@ final class RollbackDetector {
   private final Runnable stale;
   private final long writer = new SecureRandom().nextLong();
   private final AtomicBoolean rolledBack = new AtomicBoolean();
+  private final AtomicBoolean markerSeen = new AtomicBoolean();
 
   /** By id, and without content. */
   private final Map<String, Row> unverified = new ConcurrentHashMap<>();
@@ -47,14 +48,16 @@ final class RollbackDetector {
   /**
    * Creates a detector.
    *
+   * @param archives whether the table may have the only copy of a passivated child
    * @param stale runs when rows may be missing although the database has not provably gone back
    * @param marker receives the marker of the {@link TableMigration}, or no row, whenever the timeline is read
    */
-  RollbackDetector(EntryTable table, Runnable stale, Consumer<Map<String, byte[]>> marker) {
+  RollbackDetector(
+      EntryTable table, boolean archives, Runnable stale, Consumer<Map<String, byte[]>> marker) {
     this.table = table;
     this.stale = stale;
     this.marker = marker;
-    this.losses = new LossDetector(table);
+    this.losses = new LossDetector(table, archives);
   }
 
   static String key(EntryTable table) {
@@ -94,14 +97,13 @@ final class RollbackDetector {
   /** Only reads the reserved row if the node has written nothing since the last check. */
   void check(Connection connection, Store.Lookup registry) throws SQLException {
     List<Row> rows = List.copyOf(unverified.values());
-    if (rows.isEmpty() && !losses.isMarkPending()) {
+    if (rows.isEmpty()) {
       read(connection);
-      return;
+      if (!losses.isMarkPending()) {
+        return;
+      }
     }
-    Stamp stamp = stamp(connection);
-    if (losses.isMarkPending()) {
-      losses.mark(connection, stamp);
-    }
+    stampAndMark(connection);
     Map<String, String> stored = table.newness(connection, rows);
     List<Row> undeleted = new ArrayList<>();
     for (Row row : rows) {
@@ -126,8 +128,15 @@ final class RollbackDetector {
     rows.forEach(row -> unverified.remove(row.id(), row));
   }
 
-  /** Ensures that the loss of anything that was committed before, by any node, is detected. */
-  Stamp stamp(Connection connection) throws SQLException {
+  /** Ensures that the loss of anything that was committed before, by any node, is detected. Records a loss that only this node knows. */
+  void stampAndMark(Connection connection) throws SQLException {
+    Stamp stamp = stamp(connection);
+    if (losses.isMarkPending()) {
+      losses.mark(connection, stamp);
+    }
+  }
+
+  private Stamp stamp(Connection connection) throws SQLException {
     return stamp(connection, writer);
   }
 
@@ -177,10 +186,24 @@ final class RollbackDetector {
     return true;
   }
 
+  /** Makes the loss of any committed row a loss that memory cannot repair, for a node that loads only some rows or finds the marker lost. */
+  void protectLoad(Connection connection, boolean skipsRows) throws SQLException {
+    if (skipsRows || losses.read(connection, List.of()).isMarkerLost()) {
+      losses.raiseFloor(connection, stamp(connection));
+    }
+  }
+
   private Timeline read(Connection connection) throws SQLException {
     Timeline before = seen.get();
-    LossDetector.Reading reading = losses.read(connection, List.of(table.markerId()));
-    marker.accept(reading.contents());
+    boolean hadMarker = markerSeen.get();
+    LossDetector.Reading reading = losses.read(connection, List.of());
+    marker.accept(reading.marker());
+    losses.witness(connection, reading);
+    if (!reading.marker().isEmpty()) {
+      markerSeen.set(true);
+    } else if (hadMarker && markerSeen.getAndSet(false)) {
+      detected(); // the rows of the cluster were deleted
+    }
     if (before.stamps().stream().anyMatch(reading.timeline()::lacks)) {
       detected();
     }

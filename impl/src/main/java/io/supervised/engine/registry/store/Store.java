@@ -127,7 +127,8 @@ public final class Store {
     StoreLocation.Opened created = location.open(node, policy, eviction.file());
     this.node = node;
     opened = created;
-    archive = table().filter(table -> policy.refuses()).map(table -> table.archive(this::submit));
+    archive =
+        table().filter(table -> policy.refuses()).map(table -> table.archive(node, this::submit));
     StoreLog.LOG.opened(node, created.backend(), policy.refuses() ? "refuse" : "continue");
   }
 
@@ -290,7 +291,7 @@ public final class Store {
   /** The database that all members must share; empty for a directory. */
   public Optional<SharedDatabase> database() {
     return location instanceof DatabaseLocation database
-        ? Optional.of(database.shared())
+        ? Optional.of(database.shared(policy))
         : Optional.empty();
   }
 

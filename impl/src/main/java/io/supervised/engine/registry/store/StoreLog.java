@@ -178,9 +178,9 @@ public interface StoreLog extends BasicLogger {
   @Message(
       id = 4610,
       value =
-          "The database has gone back in time further than the nodes' memory reaches, so passivated children may be"
-              + " outdated or missing. Children that no node holds are unavailable. Restore the current database if it"
-              + " still exists. Then, or to continue with the older rows, run 'supervised accept-loss'")
+          "The database has lost rows that no node holds, because it has gone back in time or the rows of this cluster were deleted."
+              + " Children that are not running are unavailable. Restore the current database if it"
+              + " still exists. Then, or to continue with the remaining rows, run 'supervised accept-loss'")
   String lostRows();
 
   @Message(
@@ -194,7 +194,8 @@ public interface StoreLog extends BasicLogger {
       id = 4612,
       value =
           "Table supervised_entry cannot be indexed: %s. The node keeps trying, and until then each start loads all"
-              + " passivated children. If the nodes have no DDL rights, run the script that 'supervised schema DIALECT --upgrade' prints")
+              + " passivated children. A long transaction, such as a dump, delays the indexing until it ends."
+              + " If the nodes have no DDL rights, run the script that 'supervised schema DIALECT --upgrade' prints")
   void notMigrated(String reason);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -210,6 +211,9 @@ public interface StoreLog extends BasicLogger {
       value =
           "An operator has accepted the loss of rows. Passivated children continue with the states that the database has")
   void lossAccepted();
+
+  @Message(id = Message.NONE, value = "the query and those before it have not ended within %s")
+  String queriesQueued(String time);
 
   @Message(id = Message.NONE, value = "another transaction has locked the row")
   String rowLocked();

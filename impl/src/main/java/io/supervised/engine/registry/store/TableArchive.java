@@ -5,6 +5,7 @@ import static io.supervised.engine.registry.store.RowIndex.RESIDENT;
 
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
@@ -12,20 +13,30 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Queries the table through the columns of {@link RowIndex}. A status is a literal, so that PostgreSQL uses its partial indexes. Thread-safe. */
+/**
+ * Queries the table through the columns of {@link RowIndex}. A status is a literal, so that PostgreSQL uses its partial indexes.
+ *
+ * <p>The short queries on which children depend share one connection, and counts and listings another, so that these can delay neither an activation
+ * nor a write. Thread-safe.
+ */
 final class TableArchive implements EntryArchive {
 
   private static final String OF_PASSIVATED =
@@ -33,14 +44,23 @@ final class TableArchive implements EntryArchive {
   private static final int DUE_PAGE = 128;
   private static final int STATES_PER_QUERY = 64;
 
+  /** A pool may hand out a few broken connections. */
+  private static final int ATTEMPTS = 3;
+
+  /** How many times the limit of one query a caller waits in all. */
+  private static final int PATIENCE = 3;
+
   private final EntryTable table;
   private final TransactionRunner transactions;
   private final Duration limit;
   private final RollbackDetector timeline;
   private final TableMigration migration;
   private final Function<EntryChange, CompletionStage<Void>> writer;
+  private final QueryLane lookups;
+  private final QueryLane listings;
 
   TableArchive(
+      String node,
       EntryTable table,
       TransactionRunner transactions,
       Duration limit,
@@ -53,6 +73,10 @@ final class TableArchive implements EntryArchive {
     this.timeline = timeline;
     this.migration = migration;
     this.writer = writer;
+    this.lookups =
+        new QueryLane("supervised-" + node + "-store-lookups", limit.multipliedBy(PATIENCE));
+    this.listings =
+        new QueryLane("supervised-" + node + "-store-listings", limit.multipliedBy(PATIENCE));
   }
 
   /** Reads the rows that the data grid holds even if the archive is in use. */
@@ -85,9 +109,15 @@ final class TableArchive implements EntryArchive {
   }
 
   @Override
+  public Optional<String> loss() {
+    return timeline.losses().problem().map(Problem::message);
+  }
+
+  @Override
   public Map<String, byte[]> read(Collection<String> keys) {
     List<String> ids = keys.stream().map(table::id).toList();
     return query(
+        lookups,
         connection -> table.decode(timeline.losses().read(connection, ids).contents()));
   }
 
@@ -101,7 +131,7 @@ final class TableArchive implements EntryArchive {
     List<Row> rows = entries.entrySet().stream()
         .map(entry -> table.row(EntryChange.write(entry.getKey(), entry.getValue())))
         .toList();
-    return query(connection -> {
+    return query(lookups, connection -> {
       if (rows.isEmpty() || !timeline.protect(connection, age)) {
         return Set.of();
       }
@@ -119,7 +149,7 @@ final class TableArchive implements EntryArchive {
 
   @Override
   public Map<String, byte[]> entries(int segment, Collection<String> beans) {
-    return query(connection -> {
+    return query(listings, connection -> {
       Map<String, byte[]> entries = new HashMap<>();
       String status = " AND segment_no = " + segment + " AND status = ";
       // in the order of an activation
@@ -130,51 +160,111 @@ final class TableArchive implements EntryArchive {
     });
   }
 
-  private record Due(long millis, String id, Map.Entry<String, byte[]> entry) {}
+  @Override
+  public List<Map<String, byte[]>> entriesFrom(
+      int first, Collection<String> beans, String prefix, int children) {
+    String selected = RowIndex.ofBeans(beans) + (prefix.isEmpty() ? "" : RowIndex.ofType(prefix));
+    // an entry without a bean, such as a tombstone, may supersede a copy in the data grid
+    String wanted =
+        " AND status IN (" + RESIDENT + ", " + PASSIVATED + ") AND indexed_newness IS NOT NULL"
+            + (selected.isEmpty() ? "" : " AND (bean_hash IS NULL OR (1 = 1" + selected + "))");
+    return query(listings, connection -> {
+      int last = children == 0 ? first : lastSegmentOf(connection, first, selected, children);
+      List<Map<String, byte[]>> segments = new ArrayList<>();
+      for (int segment = first; segment <= last; segment++) {
+        segments.add(new HashMap<>());
+      }
+      table.read(
+          connection,
+          wanted + " AND segment_no BETWEEN " + first + " AND " + last,
+          (key, entry) -> segments.get(table.segmentOf(key) - first).put(key, entry));
+      return segments;
+    });
+  }
 
+  /** The segment up to which a number of children reach. Each status has a subquery, so that an index supplies its order. */
+  private int lastSegmentOf(Connection connection, int first, String selected, int children)
+      throws SQLException {
+    String ofStatus =
+        "SELECT segment_no FROM (SELECT segment_no FROM supervised_entry WHERE cluster_name = ?"
+            + " AND status = %1$s AND indexed_newness IS NOT NULL AND segment_no >= " + first
+            + selected + " ORDER BY segment_no"
+            + Dialect.of(connection).limit(children) + ") s%1$s";
+    List<Integer> segments = new ArrayList<>();
+    EntryTable.query(
+        connection,
+        ofStatus.formatted(RESIDENT) + " UNION ALL " + ofStatus.formatted(PASSIVATED),
+        Collections.nCopies(2, table.origin().cluster()),
+        row -> segments.add(row.getInt(1)));
+    Collections.sort(segments);
+    return segments.size() < children ? table.origin().segments() - 1 : segments.get(children - 1);
+  }
+
+  private record Due(long millis, Map.Entry<String, byte[]> entry) {}
+
+  /** The children of some due times, and whether later ones may exist. */
+  private record DuePage(List<Due> children, OptionalLong next) {}
+
+  /** Pages by the due time alone, because a database may sort text by other rules than it compares it. */
   @Override
   public void forEachDue(int segment, long fromMillis, BiPredicate<String, byte[]> more) {
-    List<Due> page = dueAfter(segment, fromMillis, "-");
-    while (page.stream()
+    DuePage page = dueFrom(segment, fromMillis);
+    while (page.children().stream()
             .allMatch(due -> more.test(due.entry().getKey(), due.entry().getValue()))
-        && page.size() == DUE_PAGE) {
-      Due last = page.get(DUE_PAGE - 1);
-      page = dueAfter(segment, last.millis(), last.id());
+        && page.next().isPresent()) {
+      page = dueFrom(segment, page.next().getAsLong());
     }
   }
 
-  private List<Due> dueAfter(int segment, long millis, String id) {
-    return query(connection -> {
-      List<Due> page = new ArrayList<>();
-      EntryTable.query(
+  private DuePage dueFrom(int segment, long millis) {
+    return query(lookups, connection -> {
+      List<Due> page = due(
           connection,
-          "SELECT due_at, id, content" + OF_PASSIVATED
-              + " AND segment_no = ? AND due_at >= ? AND (due_at > ? OR id > ?) ORDER BY due_at, id"
-              + Dialect.of(connection).limit(DUE_PAGE),
-          List.<Object>of(table.origin().cluster(), segment, millis, millis, id),
-          row -> page.add(new Due(
-              row.getLong(1), row.getString(2), table.decode(row.getString(2), row.getBytes(3)))));
-      return page;
+          segment,
+          ">= ? ORDER BY due_at" + Dialect.of(connection).limit(DUE_PAGE),
+          millis);
+      if (page.size() < DUE_PAGE) {
+        return new DuePage(page, OptionalLong.empty());
+      }
+      long last = page.get(DUE_PAGE - 1).millis();
+      page.removeIf(due -> due.millis() == last);
+      page.addAll(due(connection, segment, "= ?", last));
+      return new DuePage(page, OptionalLong.of(last + 1));
     });
+  }
+
+  private List<Due> due(Connection connection, int segment, String condition, long millis)
+      throws SQLException {
+    List<Due> found = new ArrayList<>();
+    EntryTable.query(
+        connection,
+        "SELECT due_at, id, content" + OF_PASSIVATED + " AND segment_no = ? AND due_at "
+            + condition,
+        List.<Object>of(table.origin().cluster(), segment, millis),
+        row -> found.add(new Due(row.getLong(1), table.decode(row.getString(2), row.getBytes(3)))));
+    return found;
   }
 
   @Override
   public long countPassivated(String supervisorPrefix) {
-    String condition = " AND status = " + PASSIVATED + RowIndex.ofSupervisor(supervisorPrefix);
-    return query(connection -> table.count(connection, condition));
+    return count(" AND status = " + PASSIVATED + RowIndex.ofSupervisor(supervisorPrefix));
   }
 
   @Override
   public long countEntities(Collection<String> beans, String prefix) {
-    String condition = " AND status IN (" + RESIDENT + ", " + PASSIVATED + ")"
-        + RowIndex.ofBeans(beans) + RowIndex.ofType(prefix);
-    return query(connection -> table.count(connection, condition));
+    return count(" AND status IN (" + RESIDENT + ", " + PASSIVATED + ")" + RowIndex.ofBeans(beans)
+        + RowIndex.ofType(prefix));
+  }
+
+  private long count(String condition) {
+    return unlessLost(
+        listings.count(condition, retrying(connection -> table.count(connection, condition))));
   }
 
   /** The index has only the hash of a bean, so one entry of each group supplies the name. */
   @Override
   public Map<String, Long> countPassivatedByBean() {
-    return query(connection -> {
+    return query(listings, connection -> {
       Map<String, Long> byHash = new HashMap<>();
       EntryTable.query(
           connection,
@@ -197,21 +287,30 @@ final class TableArchive implements EntryArchive {
     });
   }
 
-  private <V> V query(TransactionRunner.Work<V> work) {
-    V result;
-    try {
-      result = transactions.inAnyMode(limit, connection -> {
-        connection.setAutoCommit(true);
-        return work.on(connection);
-      });
-    } catch (Exception failed) {
-      if (failed instanceof InterruptedException) {
-        Thread.currentThread().interrupt();
+  private <V> V query(QueryLane lane, TransactionRunner.Work<V> work) {
+    return unlessLost(lane.call(retrying(work)));
+  }
+
+  private <V> Callable<V> retrying(TransactionRunner.Work<V> work) {
+    return () -> {
+      for (int attempt = 1; ; attempt++) {
+        try {
+          return transactions.inAnyMode(limit, connection -> {
+            connection.setAutoCommit(true);
+            return work.on(connection);
+          });
+        } catch (SQLException failed) {
+          if (attempt == ATTEMPTS || failed instanceof SQLTimeoutException) {
+            throw failed;
+          }
+        }
       }
-      throw StoreLog.LOG.notQueried(FailureText.of(failed));
-    }
-    timeline.losses().problem().ifPresent(lost -> {
-      throw new IllegalStateException(lost.message());
+    };
+  }
+
+  private <V> V unlessLost(V result) {
+    loss().ifPresent(message -> {
+      throw new IllegalStateException(message);
     });
     return result;
   }

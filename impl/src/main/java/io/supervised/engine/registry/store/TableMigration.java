@@ -24,6 +24,10 @@ final class TableMigration {
 
   private static final int PAGE = 512;
   private static final int ROWS_PER_WRITE = 64;
+
+  /** MariaDB's default packet has 16 MiB, and a driver may double the bytes when it escapes them. */
+  private static final int BYTES_PER_WRITE = 2 << 20;
+
   private static final Duration STEP_LIMIT = Duration.ofMinutes(1);
   private static final Duration INDEX_LIMIT = Duration.ofHours(6);
 
@@ -118,10 +122,12 @@ final class TableMigration {
   /** Pages by the primary key alone, so that the plan does not depend on statistics of the new columns. Returns false after the last page. */
   private boolean indexPage(Connection connection) throws SQLException {
     List<String> ids = new ArrayList<>();
+    Dialect dialect = Dialect.of(connection);
+    String id = dialect.comparable("id");
     EntryTable.query(
         connection,
-        "SELECT id FROM supervised_entry WHERE id > ? ORDER BY id"
-            + Dialect.of(connection).limit(PAGE),
+        "SELECT id FROM supervised_entry WHERE " + id + " > " + dialect.comparable("?")
+            + " ORDER BY " + id + dialect.limit(PAGE),
         List.of(cursor.isEmpty() ? "-" : cursor), // Oracle takes an empty text for null
         row -> ids.add(row.getString(1)));
     indexedRows += reindex(connection, ids);
@@ -133,15 +139,31 @@ final class TableMigration {
 
   /** Fills the columns of those rows whose columns are stale, and returns their number. A concurrent write is never overwritten. */
   int reindex(Connection connection, List<String> ids) throws SQLException {
-    List<String> stale = table.stale(connection, ids);
+    Map<String, Long> stale = table.stale(connection, ids);
     RowStatements statements = RowStatements.own(table, connection);
-    for (int from = 0; from < stale.size(); from += ROWS_PER_WRITE) {
-      List<String> remaining = stale.subList(from, Math.min(stale.size(), from + ROWS_PER_WRITE));
+    for (List<String> batch : batches(stale)) {
+      List<String> remaining = batch;
       while (!rewrite(statements, remaining)) {
-        remaining = table.stale(connection, remaining);
+        remaining = List.copyOf(table.stale(connection, remaining).keySet());
       }
     }
     return stale.size();
+  }
+
+  private static List<List<String>> batches(Map<String, Long> sizes) {
+    List<List<String>> batches = new ArrayList<>();
+    List<String> batch = new ArrayList<>();
+    long bytes = 0;
+    for (Map.Entry<String, Long> row : sizes.entrySet()) {
+      bytes += row.getValue();
+      if (batches.isEmpty() || batch.size() == ROWS_PER_WRITE || bytes > BYTES_PER_WRITE) {
+        batch = new ArrayList<>();
+        batches.add(batch);
+        bytes = row.getValue();
+      }
+      batch.add(row.getKey());
+    }
+    return batches;
   }
 
   private boolean rewrite(RowStatements statements, List<String> ids) throws SQLException {

@@ -42,7 +42,7 @@ public final class BeanChildren {
       int limit,
       BiFunction<String, ChildEntry, T> element,
       BiFunction<List<T>, Optional<String>, P> page) {
-    return new ChildPager(segments, segment -> registry.in(segment, beanNames))
+    return new ChildPager(segments, registry.forPage(beanNames, prefix, limit, from != null))
         .read(
             from,
             limit,

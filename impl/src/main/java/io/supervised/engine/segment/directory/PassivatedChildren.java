@@ -62,7 +62,7 @@ public final class PassivatedChildren {
 
   private PassivatedPage read(
       List<String> beans, @Nullable String from, int limit, ChildPager.View<PassivatedChild> view) {
-    return new ChildPager(segments, segment -> registry.in(segment, beans))
+    return new ChildPager(segments, registry.forPage(beans, "", limit, from != null))
         .read(from, limit, view, PassivatedPage::new);
   }
 

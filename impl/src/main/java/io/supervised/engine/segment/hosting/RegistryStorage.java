@@ -2,6 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.Token;
+import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
@@ -11,6 +12,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Handover;
@@ -176,9 +178,11 @@ final class RegistryStorage implements SegmentStorage {
         .handle((found, failure) -> {
           reads--;
           if (failure == null) {
+            host.failedScans().succeeded(number);
             result.accept(found);
           } else {
             SegmentLog.LOG.debugf(failure, "segment %d not scanned", number);
+            host.failedScans().failed(number, Thrown.text(failure));
           }
           return failure == null;
         });
@@ -260,6 +264,11 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public boolean isArchived() {
     return host.reader().archiveOf(number).isPresent();
+  }
+
+  @Override
+  public boolean recordsStates() {
+    return isArchived() && host.children().rollout().allows(SupervisionHistory.STATE_LEVEL);
   }
 
   @Override

@@ -106,6 +106,11 @@ final class ReplicatingStateWriter implements StateWriter {
             .filter(entry -> entry.decided().compareTo(restored) > 0);
   }
 
+  /** The newest state that the activation may start with, apart from its {@link StateRow}. Blocks. */
+  Optional<ChildEntry> storedState() {
+    return states.readFor(activation).entry();
+  }
+
   /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
   Optional<ChildEntry> reserve(Snapshot state) {
     return host.ask(

@@ -15,7 +15,7 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates s
   @Override
   public Snapshot open() {
     Version version = reserve(Snapshot.NONE).written();
-    Snapshot record = states.recordFor(startId, row.claim(version, states.read(row.child())));
+    Snapshot record = states.recordFor(startId, row.claim(version, grid.storedState()));
     states.seen(row.child(), record);
     return record;
   }

@@ -30,6 +30,7 @@ import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.WantedChild;
 import io.supervised.event.ChildEvent;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -70,6 +71,8 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentEnvironment environment = new HostEnvironment(this);
   private volatile @Nullable Function<HostedSegment, PassivationListener> passivation;
   private final SegmentMaintenance maintenance = new SegmentMaintenance(this);
+  private final FailedScans failedScans =
+      new FailedScans(number -> opened(number) != null, InstantSource.system());
   private volatile Optional<MemoryGuard> memory = Optional.empty();
 
   /** Creates a host without segments; {@code state} supplies the protocol state as of the time of the call. */
@@ -138,6 +141,10 @@ public final class SegmentHost implements AutoCloseable {
 
   SegmentEnvironment environment() {
     return environment;
+  }
+
+  FailedScans failedScans() {
+    return failedScans;
   }
 
   RestoredStates restored() {
@@ -256,6 +263,15 @@ public final class SegmentHost implements AutoCloseable {
                 .isPresent());
   }
 
+  /** Whether this node holds the segment of a name, and needs the archive to start its child. */
+  public boolean dependsOnArchive(String child) {
+    int number = reader.segmentOf(child);
+    SegmentSupervisor segment = find(number);
+    return segment != null
+        && (segment.isOpen() || segment.isLoading())
+        && reader.archiveOf(number).isPresent();
+  }
+
   /** The segment of a name, if it is open on this node. */
   public Optional<SegmentSupervisor> openFor(String child) {
     return Optional.ofNullable(find(reader.segmentOf(child))).filter(SegmentSupervisor::isOpen);
@@ -291,6 +307,7 @@ public final class SegmentHost implements AutoCloseable {
     List<Problem> problems =
         new ArrayList<>(children.problems().list(this::exists, children.runningStates()));
     memory.flatMap(MemoryGuard::problem).ifPresent(problems::add);
+    failedScans.problem().ifPresent(problems::add);
     return problems;
   }
 

@@ -76,11 +76,12 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     String key = host.reader().key(segment, activation.child());
     if (host.registry().archive().isPresent() && host.plan().neverPassivates(activation.spec())) {
       Optional<ChildEntry> copy = host.registry().gridState(key);
-      if (host.children().isStoreRefusing() && (copy.isPresent() || mayHaveNoRecord(activation))) {
+      if (host.children().isStoreRefusing()
+          && (copy.isPresent() || (mayHaveNoRecord(activation) && !activation.hasState()))) {
         return new ChildRegistry.CurrentState(copy, false);
       }
     }
-    return host.registry().currentState(key);
+    return host.registry().currentState(key, activation.hasState());
   }
 
   /**

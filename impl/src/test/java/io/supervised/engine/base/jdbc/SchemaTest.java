@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -72,7 +73,32 @@ class SchemaTest {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       runScript(kind.name(), server.source());
       assertThatMarksWork(server.source());
+      assertThatMissingKeyIsFound(
+          server.source(),
+          kind == DatabaseServer.Kind.POSTGRESQL
+              ? "CONSTRAINT supervised_generation_pkey"
+              : "PRIMARY KEY");
     }
+  }
+
+  @Test
+  void a_table_without_its_primary_key_is_found() throws Exception {
+    assertThat(new SharedDatabase(DatabaseRole.DISCOVERY, database::source).tablesWithoutKey(SOON))
+        .isEmpty();
+    check(database.source());
+    assertThatMissingKeyIsFound(database.source(), "PRIMARY KEY");
+  }
+
+  private static void assertThatMissingKeyIsFound(DataSource source, String key) throws Exception {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("ALTER TABLE supervised_generation DROP " + key);
+    }
+    List<String> tables = new ArrayList<>();
+    for (SharedDatabase shared : inAllRoles(source)) {
+      tables.addAll(shared.tablesWithoutKey(SOON));
+    }
+    assertThat(tables).containsExactly("supervised_generation");
   }
 
   @Test

@@ -81,12 +81,32 @@ public final class DatabaseServer implements AutoCloseable {
             "--port=" + port,
             "--socket=s");
       }
+    },
+    /** Found in {@code $MYSQL_BIN} or {@code /opt/mysql/bin}, since a {@code mysqld} in the path may be MariaDB. */
+    MYSQL(
+        "jdbc:mysql://127.0.0.1:%d/test?user=root&createDatabaseIfNotExist=true&sslMode=DISABLED") {
+      @Override
+      List<String> prepare(Path folder) {
+        return mysqld(folder, "--initialize-insecure");
+      }
 
-      private List<String> asThisUser(Object... command) {
-        List<String> words = words(command);
-        if (isRoot()) {
-          words.add("--user=root");
-        }
+      @Override
+      List<String> run(Path folder, int port) {
+        return mysqld(
+            folder, "--bind-address=127.0.0.1", "--port=" + port, "--socket=s", "--mysqlx=OFF");
+      }
+
+      private List<String> mysqld(Path folder, String... options) {
+        Path program =
+            Path.of(System.getenv().getOrDefault("MYSQL_BIN", "/opt/mysql/bin"), "mysqld");
+        assumeTrue(Files.isExecutable(program), program + " is not installed");
+        List<String> words = asThisUser(
+            program,
+            "--no-defaults",
+            "--datadir=" + folder,
+            "--innodb-redo-log-capacity=32M",
+            "--skip-log-bin");
+        words.addAll(List.of(options));
         return words;
       }
     };
@@ -176,6 +196,14 @@ public final class DatabaseServer implements AutoCloseable {
     try (Stream<Path> files = Files.walk(folder)) {
       files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
     }
+  }
+
+  private static List<String> asThisUser(Object... command) {
+    List<String> words = words(command);
+    if (isRoot()) {
+      words.add("--user=root");
+    }
+    return words;
   }
 
   private static boolean isRoot() {

@@ -35,7 +35,7 @@ class JdbcNodeTableTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   @Tag("processes")
   void a_server_keeps_the_contract(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {

@@ -21,7 +21,7 @@ class TieBreakerDatabaseServerTest {
   private static final ClusterHalf LARGE_HALF = new ClusterHalf(2, 120);
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void two_halves_agree_on_one_winner_and_cluster_names_are_case_sensitive(DatabaseServer.Kind kind)
       throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind);
@@ -38,7 +38,7 @@ class TieBreakerDatabaseServerTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void a_hanging_server_times_out_and_is_used_again_once_it_resumes(DatabaseServer.Kind kind)
       throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {

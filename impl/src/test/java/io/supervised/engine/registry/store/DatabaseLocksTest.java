@@ -48,7 +48,7 @@ class DatabaseLocksTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void no_write_is_lost_to_locks_or_lost_commits(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       source = server.source();

@@ -20,7 +20,7 @@ final class ReleasedTable {
         Statement statement = connection.createStatement()) {
       String bytes = switch (connection.getMetaData().getDatabaseProductName()) {
         case "PostgreSQL" -> "BYTEA";
-        case "MariaDB" -> "LONGBLOB";
+        case "MariaDB", "MySQL" -> "LONGBLOB";
         default -> "BLOB";
       };
       statement.execute("CREATE TABLE supervised_entry (id VARCHAR(64) NOT NULL PRIMARY KEY,"

@@ -38,13 +38,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Fails each file or JDBC operation of a seeded workload in turn. A confirmed entry must be in the store at that moment, as after kill -9, and all
- * entries must be there after a graceful stop. {@code -Dstore.seed} and {@code -Dstore.writes} vary the workload.
+ * entries must be there after a graceful stop. {@code -Dstore.seed} and {@code -Dstore.writes} vary the workload. {@code -Dstore.seeds} sets
+ * the number of {@linkplain OperatorRun runs with an operator}.
  */
 @Tag("proves:store")
 @Tag("slow")
@@ -52,6 +54,7 @@ class StoreFaultsTest {
 
   private static final long SEED = Long.getLong("store.seed", 7);
   private static final int WRITES = Integer.getInteger("store.writes", 4);
+  private static final int SEEDS = Integer.getInteger("store.seeds", 3);
   private static final int PARALLEL_RUNS = 16;
   private static final Origin ORIGIN = new Origin("shop", 64);
   private static final FailurePolicy POLICY = new FailurePolicy(true, Duration.ofMillis(100), SOON);
@@ -128,6 +131,19 @@ class StoreFaultsTest {
             .containsExactlyInAnyOrderEntriesOf(entries);
       }
     });
+  }
+
+  @Test
+  void no_action_of_an_operator_makes_a_child_start_with_another_state() throws Exception {
+    for (long seed = SEED; seed < SEED + SEEDS; seed++) {
+      try (OperatorRun run = new OperatorRun(seed)) {
+        try {
+          run.play();
+        } catch (Exception | AssertionError failed) {
+          throw new AssertionError("seed " + seed + ": " + run, failed);
+        }
+      }
+    }
   }
 
   /** Lets one node try the migration, and then another finish it. */

@@ -27,11 +27,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,7 +76,90 @@ class TableArchiveTest {
       lossIsReported(server.source());
       frozenNodeRevivesNothing(server.source());
       stores.forEach(Store::close);
+      maintenanceStopsNoWrite(server.source());
     }
+  }
+
+  /** A dump is open while a node, and then the script, alter a table with large states. */
+  private void maintenanceStopsNoWrite(DataSource source) throws Exception {
+    Map<String, byte[]> large = new HashMap<>();
+    for (int number = 0; number < 20; number++) {
+      large.put(RegistryKey.stateOf("large-" + number), TestEntries.state(1, 1, new byte[1 << 20]));
+    }
+    try (Connection owner = source.getConnection();
+        Statement script = owner.createStatement();
+        Connection dump = source.getConnection();
+        Statement reading = dump.createStatement()) {
+      script.execute("DROP TABLE supervised_entry");
+      ReleasedTable released = new ReleasedTable(source);
+      released.write(large);
+      Dialect dialect = Dialect.of(owner);
+      dump.setAutoCommit(false);
+      reading.executeQuery("SELECT id FROM supervised_entry").close();
+
+      assertThat(run(() -> EntryIndexes.addColumns(owner)))
+          .failsWithin(SOON)
+          .withThrowableThat()
+          .havingCause()
+          .isInstanceOf(SQLException.class);
+      dump.commit();
+      EntryIndexes.addColumns(owner);
+      reading.executeQuery("SELECT id FROM supervised_entry").close();
+      if (dialect != Dialect.POSTGRESQL) { // whose concurrent build blocks no write
+        assertThat(run(() -> EntryIndexes.create(owner)))
+            .failsWithin(SOON)
+            .withThrowableThat()
+            .havingCause()
+            .isInstanceOf(SQLException.class);
+      }
+      dump.commit();
+      indexed(source).close();
+
+      script.execute("DROP TABLE supervised_entry");
+      ReleasedTable scripted = new ReleasedTable(source);
+      reading.executeQuery("SELECT id FROM supervised_entry").close();
+      SqlTask upgrade = () -> {
+        for (String sql : EntryIndexes.script(dialect, true).split(";\n", 0)) {
+          script.execute(sql);
+        }
+      };
+      Future<Void> first = run(upgrade);
+      await().atMost(SOON).until(() -> first.isDone() || isAltering(source, dialect));
+      assertThat(run(() -> scripted.write(Map.of("cart", passivated(1, NEVER)))))
+          .succeedsWithin(SOON);
+      dump.commit();
+      if (dialect == Dialect.MYSQL) { // whose scripts cannot loop
+        assertThat(first).failsWithin(SOON);
+        upgrade.run();
+      } else {
+        assertThat(first).succeedsWithin(SOON);
+      }
+      assertThat(EntryIndexes.hasColumns(owner)).isTrue();
+    }
+  }
+
+  private static boolean isAltering(DataSource source, Dialect dialect) throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      return 0
+          < EntryTable.number(
+              connection,
+              dialect == Dialect.POSTGRESQL
+                  ? "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event IN ('relation', 'PgSleep')"
+                  : "SELECT COUNT(*) FROM information_schema.processlist WHERE state IN ('Waiting for table metadata lock', 'User sleep')");
+    }
+  }
+
+  private interface SqlTask {
+    void run() throws SQLException;
+  }
+
+  private static Future<Void> run(SqlTask work) {
+    FutureTask<Void> task = new FutureTask<>(() -> {
+      work.run();
+      return null;
+    });
+    new Thread(task).start();
+    return task;
   }
 
   private void migratesAndAnswers(DataSource source) throws Exception {
@@ -117,6 +203,13 @@ class TableArchiveTest {
         .containsKey("cart-0");
     assertThat(archive.entries(SEGMENT, List.of("Cart"))).containsOnlyKeys("active");
     assertThat(archive.entries(3, List.of())).containsOnlyKeys(PLACED);
+    assertThat(archive.entriesFrom(0, List.of("cart"), "", 2))
+        .hasSize(SEGMENT + 1)
+        .last(InstanceOfAssertFactories.MAP)
+        .containsKeys("active", "cart-0");
+    assertThat(archive.entriesFrom(0, List.of("other"), "other/", 1))
+        .hasSize(64)
+        .allMatch(Map::isEmpty);
     assertThat(archive.read(List.of("cart-5", PAGE, "unknown"))).containsOnlyKeys("cart-5", PAGE);
     assertThat(dueTimes(archive, 1_001, Long.MAX_VALUE))
         .isEqualTo(LongStream.range(2, CHILDREN)
