@@ -16,13 +16,16 @@ import io.supervised.Token;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.testing.BackupCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups that are restored into a cluster of another name and size. */
 @Tag("nodes")
@@ -118,6 +123,41 @@ class BackupTest {
         .atMost(SOON)
         .untilAsserted(() -> assertThat(token(restarted)).isGreaterThan(beforeRestart));
     assertThat(command(restarted, 1, "restore", file)).contains("SUPV01463");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 200})
+  void another_number_of_segments_keeps_states_placements_and_neighbours(int segments) {
+    ClusterSupervisor origin = source.start("a");
+    List<String> chain = List.of("anchor", "first", "second", "third");
+    origin.startChild(account("anchor").build());
+    for (int link = 1; link < chain.size(); link++) {
+      origin.startChild(account(chain.get(link)).nearTo(chain.get(link - 1)).build());
+    }
+    chain.forEach(child -> add(origin, child, 7));
+    Path file = populateAndBackUp(origin);
+    UnaryOperator<ClusterOptions> resized = usual -> new ClusterOptions(
+            usual.name(), usual.discovery(), segments, false, usual.startTimeout())
+        .with(
+            Store.in(directory.resolve("store"), usual.name(), segments, false, Clock.systemUTC()));
+    ClusterSupervisor a = target.start("a", resized);
+    ClusterSupervisor b = target.start("b", resized);
+
+    command(b, 0, "restore", file);
+
+    assertCounts(b, 0);
+    assertThat(a.localChildren()).contains("placed", "near", "moved", "total-1");
+    assertThat(token(b)).isGreaterThan(token(origin));
+    target.close();
+    ClusterSupervisor restarted = target.start("a", resized);
+    assertCounts(restarted, 0);
+    assertThat(restarted.find("total-2")).isEmpty();
+    Directory names = restarted.slot.current().orElseThrow().directory();
+    assertThat(chain).allSatisfy(child -> {
+      assertThat(add(restarted, child, 0)).isEqualTo(7);
+      assertThat(names.segmentOf(child)).isEqualTo(context(restarted).names().homeOf("anchor"));
+    });
+    assertThat(names.segmentOf("near")).isEqualTo(names.segmentOf("placed"));
   }
 
   @Test

@@ -76,12 +76,6 @@ interface BackupLog extends BasicLogger {
   String incompleteRestore();
 
   @Message(
-      id = 1461,
-      value =
-          "The backup needs supervised.segments=%d, but this cluster has %d. Start the cluster with the backup's value")
-  NotExecutedException otherSegments(int backup, int cluster);
-
-  @Message(
       id = 1462,
       value =
           "The cluster is not empty: it has child '%s'. Restore into an empty cluster, or use --replace to overwrite the children that the backup contains")
@@ -148,4 +142,13 @@ interface BackupLog extends BasicLogger {
       value =
           "The record at byte %d of the backup has %d bytes, but supervised.call.max-bytes is %d. Raise it on all nodes")
   NotExecutedException recordTooLarge(long offset, int bytes, int limit);
+
+  @Message(
+      id = 7200,
+      value =
+          "The backup is incomplete, because its node failed: %s. Remove the cause, and take a new backup")
+  IllegalArgumentException aborted(String reason);
+
+  @Message(id = 7201, value = "No backup was taken, because not all children can be read: %s")
+  NotExecutedException unreadable(String reason);
 }

@@ -75,6 +75,9 @@ public final class BackupReader {
       consumer.accept(readChild(frame.payload()));
       children++;
     }
+    if (frame.type() == BackupWriter.FAILURE) {
+      throw BackupLog.LOG.aborted(frame.payload().readUTF());
+    }
     require(frame.type() == BackupWriter.TRAILER && file.read() < 0);
     return new BackupSummary(header, BackupTrailer.read(frame.payload()), children, position);
   }

@@ -22,6 +22,9 @@ final class BackupWriter {
   static final int CHILD = 2;
   static final int TRAILER = 3;
 
+  /** Ends a stream in place of the trailer, so no complete backup has it. */
+  static final int FAILURE = 4;
+
   private final CRC32C checksum = new CRC32C();
   private final DataOutputStream file;
   private final CheckedOutputStream checked;
@@ -45,6 +48,12 @@ final class BackupWriter {
 
   void finish(BackupTrailer trailer) throws IOException {
     writeRecord(TRAILER, trailer::write);
+    file.flush();
+  }
+
+  /** Tells the reader why the backup is incomplete. */
+  void abort(String reason) throws IOException {
+    writeRecord(FAILURE, out -> out.writeUTF(reason));
     file.flush();
   }
 

@@ -1,6 +1,8 @@
 package io.supervised.engine.admin.backup;
 
+import io.supervised.StateUnavailableException;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.registry.BackupMarker;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -10,6 +12,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -31,10 +34,11 @@ public final class ClusterBackup {
   /**
    * Asks all running children to replicate their states, and waits for that.
    *
-   * @throws io.supervised.NotExecutedException if this node has no quorum
+   * @throws io.supervised.NotExecutedException if this node has no quorum, or cannot read the store or the registry
    */
   public static ClusterBackup prepare(BackupContext node) {
     ClusterBackup backup = new ClusterBackup(node);
+    backup.requireReadable();
     node.askMembers(node::saveStates)
         .forEach((member, unsaved) -> backup.warnings.addAll(unsaved
             .map(names -> names.stream().map(BackupLog.LOG::childNotSaved).toList())
@@ -44,9 +48,32 @@ public final class ClusterBackup {
     return backup;
   }
 
-  /** Streams the backup. After any exception the output lacks its trailer, so that it fails verification. */
+  /** Finds the usual failures while the response can still have an error status. */
+  private void requireReadable() {
+    try {
+      var unused =
+          node.namesIn(node.registry().guard().lost().stream().findAny().orElse(0));
+    } catch (StateUnavailableException unavailable) {
+      throw BackupLog.LOG.unreadable(String.valueOf(unavailable.getMessage()));
+    }
+  }
+
+  /**
+   * Streams the backup, and records it as the cluster's last one. After any exception the output lacks its trailer, so that it fails
+   * verification. It then ends with the reason, unless the output itself has failed.
+   */
   public void writeTo(OutputStream out) throws IOException {
     BackupWriter writer = new BackupWriter(out, header);
+    try {
+      writer.finish(writeChildren(writer));
+    } catch (RuntimeException failed) {
+      writer.abort(Objects.requireNonNullElseGet(failed.getMessage(), failed::toString));
+      throw failed;
+    }
+    BackupMarker.record(node.registry(), header.taken());
+  }
+
+  private BackupTrailer writeChildren(BackupWriter writer) throws IOException {
     ChildExporter exporter = new ChildExporter(node.lookup(), warnings::add);
     long round = header.taken().toEpochMilli(); // a cluster's rounds count from its start time
     for (int segment = 0; segment < node.segments(); segment++) {
@@ -61,7 +88,7 @@ public final class ClusterBackup {
     if (!node.requireQuorum().self().id().equals(incarnation)) {
       throw BackupLog.LOG.noQuorum();
     }
-    writer.finish(new BackupTrailer(round, constraints(), warnings));
+    return new BackupTrailer(round, constraints(), warnings);
   }
 
   private static long lastRound(ChildEntry entry) {

@@ -75,9 +75,6 @@ public final class ClusterRestore {
   private RestoreRun plan(BackupSummary backup, boolean replace) {
     node.requireQuorum();
     BackupHeader header = backup.header();
-    if (header.segments() != node.segments()) {
-      throw BackupLog.LOG.otherSegments(header.segments(), node.segments());
-    }
     var replies = node.askMembers(member -> node.submit(
         RegistrarNames.at(member), registrar -> registrar.loadRestored(List.of()), reply -> false));
     replies.forEach((member, reply) -> {

@@ -10,7 +10,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -27,8 +29,7 @@ final class RestoreBatches {
   private final BackupContext node;
   private final BiFunction<Registrar, List<RestoreOrder>, CompletionStage<List<Reply>>> step;
   private final Deque<Batch> inFlight = new ArrayDeque<>();
-  private final List<Item> items = new ArrayList<>();
-  private String registrar = "";
+  private final Map<String, List<Item>> unsent = new LinkedHashMap<>();
   private long bytes;
 
   private record Item(RestoreOrder command, Consumer<Kind> outcome) {}
@@ -50,36 +51,48 @@ final class RestoreBatches {
         + child.state().length;
   }
 
-  /** Batches consecutive commands for one registrar, as a backup is sorted by segment. The calling thread later runs {@code outcome}. */
-  void add(String to, RestoreOrder command, Consumer<Kind> outcome) {
+  /**
+   * Collects the commands by registrar, because one segment of a backup can be spread over several of this cluster. The calling thread later
+   * runs {@code outcome}.
+   */
+  void add(String registrar, RestoreOrder command, Consumer<Kind> outcome) {
     long size = size(command.child());
-    if (!to.equals(registrar)
-        || items.size() == MAX_COMMANDS
-        || bytes + size > node.maxCallBytes() / 2) {
-      send(MAX_IN_FLIGHT);
+    if (bytes + size > node.maxCallBytes() / 2) {
+      sendAll();
     }
-    registrar = to;
     bytes += size;
+    List<Item> items = unsent.computeIfAbsent(registrar, first -> new ArrayList<>());
     items.add(new Item(command, outcome));
+    if (items.size() == MAX_COMMANDS) {
+      unsent.remove(registrar);
+      send(registrar, items);
+    }
   }
 
   /** Waits for all replies. */
   void flush() {
-    send(0);
+    sendAll();
+    awaitReplies(0);
   }
 
-  private void send(int leftInFlight) {
-    if (!items.isEmpty()) {
-      List<RestoreOrder> commands = items.stream().map(Item::command).toList();
-      inFlight.add(new Batch(
-          List.copyOf(items),
-          node.submit(
-              registrar,
-              holder -> step.apply(holder, commands),
-              replies -> replies.stream().anyMatch(ChildOperations::isUnsettled))));
-      items.clear();
-      bytes = 0;
-    }
+  private void sendAll() {
+    unsent.forEach(this::send);
+    unsent.clear();
+  }
+
+  private void send(String registrar, List<Item> items) {
+    List<RestoreOrder> commands = items.stream().map(Item::command).toList();
+    bytes -= commands.stream().mapToLong(command -> size(command.child())).sum();
+    inFlight.add(new Batch(
+        items,
+        node.submit(
+            registrar,
+            holder -> step.apply(holder, commands),
+            replies -> replies.stream().anyMatch(ChildOperations::isUnsettled))));
+    awaitReplies(MAX_IN_FLIGHT);
+  }
+
+  private void awaitReplies(int leftInFlight) {
     while (inFlight.size() > leftInFlight) {
       Batch oldest = inFlight.remove();
       Iterator<Reply> replies = node.await(oldest.replies()).iterator();

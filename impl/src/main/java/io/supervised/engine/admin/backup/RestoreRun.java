@@ -18,9 +18,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -50,7 +48,7 @@ final class RestoreRun {
   private final UUID id;
   private final RestoreBatches loads;
   private final RestoreBatches activations;
-  private final Map<Integer, Integer> groups = new HashMap<>();
+  private final SegmentMapping segments;
   private final List<String> warnings = new ArrayList<>();
   private final AtomicLong steps = new AtomicLong();
   private long skipped;
@@ -60,6 +58,8 @@ final class RestoreRun {
     this.summary = summary;
     this.mode = mode;
     this.id = mode == Mode.REPLACE ? UUID.randomUUID() : summary.header().id();
+    this.segments = new SegmentMapping(
+        summary.header().segments(), node.segments(), node.names()::homeOf, this::createGroup);
     this.loads = new RestoreBatches(node, Registrar::loadRestored);
     this.activations = new RestoreBatches(node, Registrar::activateRestored);
   }
@@ -72,6 +72,9 @@ final class RestoreRun {
     BackupHeader header = summary.header();
     Instant time = Collections.max(List.of(Instant.now(), header.taken()));
     try {
+      if (segments.rehashes()) {
+        backup.read(segments::learn);
+      }
       mark(new RestoreMarker(id, time, false));
       loadAll(backup, entry -> !RestoreOrder.isOccupied(entry));
       loadAll(backup, RestoreOrder::isOccupied);
@@ -107,7 +110,7 @@ final class RestoreRun {
   private void load(SavedChild child) {
     String name = child.name();
     int from = node.lookup().segmentOf(name);
-    int to = destination(child);
+    int to = segments.destination(child);
     Optional<ChildEntry> known = node.registry().of(name);
     if (known.filter(entry -> mustStay(name, entry)).isPresent()) {
       conflict(name);
@@ -159,7 +162,7 @@ final class RestoreRun {
     steps.incrementAndGet();
     if ((child.wasActive() || !child.work().isNone())
         && !lacksNode(child)
-        && node.lookup().segmentOf(child.name()) == destination(child)) {
+        && node.lookup().segmentOf(child.name()) == segments.destination(child)) {
       activations.add(registrar(child), command(child.withoutState(), 0), outcome -> {});
     }
   }
@@ -178,20 +181,7 @@ final class RestoreRun {
   private String registrar(SavedChild child) {
     return child.segment() == HeldSegments.LOCAL
         ? node.names().homeRegistrarOf(child.name())
-        : RegistrarNames.of(destination(child));
-  }
-
-  /** Each cluster numbers its placement groups itself. The position within the group stays, which keeps neighbours together. */
-  private int destination(SavedChild child) {
-    int hashed = node.segments();
-    if (child.segment() < hashed) {
-      return child.segment();
-    }
-    int saved = PlacementGroups.group(hashed, child.segment());
-    int current = groups.computeIfAbsent(saved, this::createGroup);
-    return child.segment()
-        + PlacementGroups.segment(hashed, current, child.name())
-        - PlacementGroups.segment(hashed, saved, child.name());
+        : RegistrarNames.of(segments.destination(child));
   }
 
   private int createGroup(int saved) {

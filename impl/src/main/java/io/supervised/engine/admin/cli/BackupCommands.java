@@ -2,8 +2,6 @@ package io.supervised.engine.admin.cli;
 
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
-import io.supervised.engine.admin.http.Json;
-import io.supervised.engine.admin.http.TextTable;
 import io.supervised.engine.admin.http.Warning;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,7 +75,7 @@ final class BackupCommands {
           summary.children(),
           summary.bytes(),
           Warning.of(summary.trailer().warnings()));
-      print(root().json ? Json.of(fields) : TextTable.of(fields));
+      print(fields);
     }
   }
 
@@ -133,7 +131,7 @@ final class BackupCommands {
           FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
         OutputStream out = Channels.newOutputStream(channel);
         byte[] buffer = new byte[BUFFER_BYTES];
-        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        for (int length = read(in, buffer); length >= 0; length = read(in, buffer)) {
           out.write(buffer, 0, length);
           progress(channel.position(), "bytes received");
         }
@@ -141,8 +139,17 @@ final class BackupCommands {
       } catch (IOException failed) {
         throw new CommandFailure(
             ExitCodes.FAILED,
-            "No backup was written: " + failed.getMessage()
-                + ". Check the free disk space and the node's log");
+            "No backup was written: " + failed.getMessage() + ". Check the free disk space");
+      }
+    }
+
+    /** A node that fails sends the reason before it drops the connection. The verification reports that, or else the truncation. */
+    private int read(InputStream response, byte[] buffer) {
+      try {
+        return response.read(buffer);
+      } catch (IOException dropped) {
+        root().err.println("The download was interrupted: " + dropped.getMessage());
+        return -1;
       }
     }
   }

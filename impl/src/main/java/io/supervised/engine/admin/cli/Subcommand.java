@@ -1,5 +1,7 @@
 package io.supervised.engine.admin.cli;
 
+import io.supervised.engine.admin.http.Json;
+import io.supervised.engine.admin.http.TextTable;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,11 @@ abstract class Subcommand implements Callable<Integer> {
   final int print(String answer) {
     root().out.print(answer.endsWith("\n") ? answer : answer + "\n");
     return ExitCodes.OK;
+  }
+
+  /** Prints a result that the command has computed, in the form of a node's answer. */
+  final void print(Record result) {
+    print(root().json ? Json.of(result) : TextTable.of(result));
   }
 
   /** Whether an answer has a field with that literal value. Users' text cannot match: JSON escapes quotes, and tables remove line breaks. */

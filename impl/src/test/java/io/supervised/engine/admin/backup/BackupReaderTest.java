@@ -48,6 +48,14 @@ class BackupReaderTest {
   }
 
   @Test
+  void a_backup_that_its_node_has_aborted_is_refused_with_the_reason() throws IOException {
+    ByteArrayOutputStream aborted = new ByteArrayOutputStream();
+    BackupSummary summary = BackupReader.read(new ByteArrayInputStream(backup), child -> {});
+    new BackupWriter(aborted, summary.header()).abort("the reason");
+    assertRefused(aborted.toByteArray(), "SUPV07200.*the reason.*");
+  }
+
+  @Test
   void any_other_length_is_detected() {
     for (int length = 0; length < backup.length; length++) {
       assertRefused(Arrays.copyOf(backup, length), "SUPV0145[03].*");
