@@ -60,6 +60,7 @@ class PatchLinkageTest {
     for (String part : List.of(
         "conflict",
         "container",
+        "interceptors",
         "partitionhandling",
         "persistence/manager",
         "topology",
