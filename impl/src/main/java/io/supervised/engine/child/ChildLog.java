@@ -178,6 +178,12 @@ public interface ChildLog extends BasicLogger {
   String startsFailing(String bean, int count, String child, String cause);
 
   @Message(
+      id = 7220,
+      value =
+          "Children cannot start, because their stored entries cannot be read: %d, such as '%s' (%s). Resolve the problem of the store")
+  String entriesUnread(int count, String child, String cause);
+
+  @Message(
       id = 1651,
       value =
           "Children of bean '%s' have a state that cannot be saved: %d, such as '%s' (%s). Correct it before the node stops")

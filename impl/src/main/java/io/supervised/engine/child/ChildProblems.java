@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.StateUnavailableException;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
@@ -20,13 +21,16 @@ import org.jspecify.annotations.Nullable;
 /** Remembers the failed starts and scheduled runs of this node's children, for callers and for the problem list. Thread-safe. */
 public final class ChildProblems {
   private static final int CAPACITY = 10_000;
-  private static final String STORE = "(unknown)"; // the bean of a child whose entry was not read
+  private static final String UNREAD = ""; // the bean of a child whose entry was not read
 
   /** Lets the callers that wait see a failure before their retries cause the next attempt. */
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   /** How long the failure of a first call is listed, which leaves no child behind. */
   private static final Duration RETENTION = Duration.ofMinutes(1);
+
+  /** How long a failure to read the store is listed. No attempt follows once the callers have given up, so no success would end it. */
+  private static final Duration STORE_RETENTION = Duration.ofSeconds(5);
 
   private final Map<String, Failure> starts = new LinkedHashMap<>();
   private final Map<String, Failure> runs = new LinkedHashMap<>();
@@ -49,25 +53,25 @@ public final class ChildProblems {
 
   /** The last failure of a child; {@code source} is the bean or method by which the problem list groups it. */
   private record Failure(
-      String child, String source, String cause, boolean onDemand, Instant since, long nanos) {
+      String child,
+      String source,
+      String cause,
+      boolean onDemand,
+      boolean ofStore,
+      Instant since,
+      long nanos) {
     boolean isWithin(Duration time) {
       return System.nanoTime() - nanos < time.toNanos();
     }
   }
 
   public void startFailed(String child, SupervisedBean bean, Throwable cause) {
-    add(
-        starts,
-        child,
-        child,
-        bean.name(),
-        bean.policy().onDemand().isPresent(),
-        Thrown.text(cause));
+    add(starts, child, child, bean.name(), bean.policy().onDemand().isPresent(), cause);
   }
 
   /** The start has failed here but moves on to another node, so callers keep waiting. */
   void relocating(String child, SupervisedBean bean, Throwable cause) {
-    add(starts, child, child, bean.name(), false, Thrown.text(cause));
+    add(starts, child, child, bean.name(), false, cause);
   }
 
   synchronized void started(String child) {
@@ -77,9 +81,9 @@ public final class ChildProblems {
   /** Records why the stored entry of a child cannot be read, for the callers that keep waiting; null once it was read. */
   public synchronized void lookedUp(String child, @Nullable Throwable failure) {
     if (failure != null) {
-      add(starts, child, child, STORE, false, Thrown.text(failure));
+      add(starts, child, child, UNREAD, false, failure);
     } else {
-      starts.computeIfPresent(child, (name, last) -> last.source().equals(STORE) ? null : last);
+      starts.computeIfPresent(child, (name, last) -> last.source().equals(UNREAD) ? null : last);
     }
   }
 
@@ -91,7 +95,7 @@ public final class ChildProblems {
         child.name(),
         child.bean().name() + "." + method,
         false,
-        Thrown.text(cause));
+        cause);
   }
 
   synchronized void runSucceeded(ChildPlan child, String method) {
@@ -100,18 +104,24 @@ public final class ChildProblems {
     }
   }
 
-  private synchronized void add(
+  private void add(
       Map<String, Failure> failures,
       String key,
       String child,
       String source,
       boolean onDemand,
-      String cause) {
-    Failure before = failures.remove(key);
-    Instant since = before == null ? Instant.now() : before.since();
-    failures.put(key, new Failure(child, source, cause, onDemand, since, System.nanoTime()));
-    if (failures.size() > CAPACITY) {
-      failures.remove(failures.keySet().iterator().next());
+      Throwable cause) {
+    String text = Thrown.text(cause); // runs the application's code, so not under the lock
+    boolean ofStore =
+        cause instanceof StateUnavailableException && (onDemand || source.equals(UNREAD));
+    synchronized (this) {
+      Failure before = failures.remove(key);
+      Instant since = before == null ? Instant.now() : before.since();
+      failures.put(
+          key, new Failure(child, source, text, onDemand, ofStore, since, System.nanoTime()));
+      if (failures.size() > CAPACITY) {
+        failures.remove(failures.keySet().iterator().next());
+      }
     }
   }
 
@@ -134,10 +144,12 @@ public final class ChildProblems {
    * @param isHere whether a child exists and belongs to this node
    */
   public List<Problem> list(Predicate<String> isHere, Stream<StateOperations> running) {
-    Predicate<Failure> current = failure ->
-        isHere.test(failure.child()) || (failure.onDemand() && failure.isWithin(RETENTION));
+    Predicate<Failure> current = failure -> failure.ofStore()
+        ? failure.isWithin(STORE_RETENTION)
+        : isHere.test(failure.child()) || (failure.onDemand() && failure.isWithin(RETENTION));
     List<Problem> problems = new ArrayList<>();
-    summarize("start-failing", copy(starts).filter(current), ChildLog.LOG::startsFailing, problems);
+    summarize(
+        "start-failing", copy(starts).filter(current), ChildProblems::describeStarts, problems);
     summarize(
         "state-unsaved",
         running.flatMap(ChildProblems::unsaved),
@@ -147,6 +159,12 @@ public final class ChildProblems {
         "scheduled-run-failed", copy(runs).filter(current), ChildLog.LOG::runsFailed, problems);
     problems.addAll(deliveries.problems());
     return problems;
+  }
+
+  private static String describeStarts(String bean, int count, String child, String cause) {
+    return bean.equals(UNREAD)
+        ? ChildLog.LOG.entriesUnread(count, child, cause)
+        : ChildLog.LOG.startsFailing(bean, count, child, cause);
   }
 
   private synchronized Stream<Failure> copy(Map<String, Failure> failures) {
@@ -160,6 +178,7 @@ public final class ChildProblems {
             child.name(),
             child.bean().name(),
             Thrown.text(failure.cause()),
+            false,
             false,
             failure.since(),
             0));
