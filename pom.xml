@@ -161,6 +161,11 @@
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-exporter-prometheus</artifactId>
+        <version>${opentelemetry.version}-alpha</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-sdk-testing</artifactId>
         <version>${opentelemetry.version}</version>
       </dependency>

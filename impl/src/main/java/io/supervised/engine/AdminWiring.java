@@ -6,6 +6,7 @@ import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
 import io.supervised.engine.admin.DeliveryRoutes;
 import io.supervised.engine.admin.EntityRoutes;
+import io.supervised.engine.admin.FormatReport;
 import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.MetricRoutes;
@@ -18,6 +19,7 @@ import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
+import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
@@ -34,12 +36,20 @@ final class AdminWiring {
   private AdminWiring() {}
 
   static AdminRouteTable routes(
-      NodePlan plan, Node node, NodeSlot slot, RecentEvents events, Supplier<NodeHealth> health) {
+      NodePlan plan,
+      Node node,
+      NodeSlot slot,
+      RecentEvents events,
+      NodeMeters meters,
+      Supplier<NodeHealth> health) {
     Configuration configuration = plan.configuration();
     Supervisor supervisor =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     ClusterOperator operator = MaintenanceWiring.operator(node);
+    NodeWiring parts = node.parts();
+    Supplier<FormatReport> formats =
+        () -> FormatReport.of(parts.formats, parts.loop.state().members());
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
         supervisor,
@@ -51,7 +61,9 @@ final class AdminWiring {
         configuration.admin().configured(),
         monitor::problems,
         monitor::drainedNodes,
-        monitor.certificates());
+        monitor.certificates(),
+        formats,
+        meters::lastBackup);
     LockTable locks = MaintenanceWiring.locks(node);
     JobRoutes jobs = new JobRoutes(operator);
     record Details(Optional<?> lock, List<?> jobs) {}
@@ -59,9 +71,13 @@ final class AdminWiring {
         context, child -> new Details(LockRoutes.explain(locks, child), jobs.of(child)));
     jobs.addTo(routes);
     new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
-    new MetricRoutes(operator, monitor::missingNodes).addTo(routes);
+    new MetricRoutes(operator, monitor::missingNodes, formats).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
-    new EntityRoutes(node.directory(), plan.beans(), configuration.supervisors().keySet())
+    new EntityRoutes(
+            node.directory(),
+            supervisor,
+            plan.beans(),
+            configuration.supervisors().keySet())
         .addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(

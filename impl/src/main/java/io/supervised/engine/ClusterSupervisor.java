@@ -51,6 +51,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   private final NodePlan plan;
   private final RecentEvents events = new RecentEvents(Clock.systemUTC());
   final NodeSlot slot;
+  private final NodeMeters meters;
   private volatile boolean joined;
   private Optional<AdminEndpoint> admin = Optional.empty();
 
@@ -88,6 +89,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       NodeSlot slot) {
     super(SupervisorScope.unnamed(configuration.supervisors().keySet()), slot, Optional.empty());
     this.slot = slot;
+    this.meters = new NodeMeters(slot);
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
     CallRules.check(types);
     List<String> violations = GroupRules.violations(beans);
@@ -149,7 +151,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     try {
       Node node = joinOrReconnect(adminTls, startNanos);
       if (admin.isPresent()) {
-        routes.complete(AdminWiring.routes(plan, node, slot, events, this::health));
+        routes.complete(AdminWiring.routes(plan, node, slot, events, meters, this::health));
       }
       joined = true;
     } catch (RuntimeException | Error failed) {
@@ -174,6 +176,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   private Node join(Optional<ReloadingContext> adminTls, long startNanos) {
     Node joining = Node.connect(plan);
     MaintenanceWiring.install(joining);
+    meters.attach(joining.parts());
     adminTls.ifPresent(tls -> joining.monitor().watchCertificate("admin", tls));
     slot.set(joining); // from here on, children and observers can use the supervisor
     try {
@@ -261,6 +264,10 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   /** The cluster-wide events of this node; empty if it is not running. */
   public Optional<Broadcaster.Counts> eventCounts() {
     return slot.current().map(Node::eventCounts);
+  }
+
+  public NodeMeters meters() {
+    return meters;
   }
 
   /** Whether all members have their shares, as this node sees it, so that nothing is about to move. */

@@ -1,5 +1,6 @@
 package io.supervised.engine;
 
+import io.supervised.engine.admin.FormatRiseLog;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.admin.operator.ClusterOperator;
@@ -24,6 +25,8 @@ final class MaintenanceWiring {
 
   private static final Duration RESTORE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
+  private static final Duration FORMAT_CHECK_INTERVAL = Duration.ofSeconds(1);
+
   private MaintenanceWiring() {}
 
   /** Registers the services of the admin area that every node has, with or without an admin endpoint. To be called before the join. */
@@ -42,6 +45,9 @@ final class MaintenanceWiring {
             RegistryKey.stateOf(RestoreMarker.NAME),
             marker -> restores.set(ClusterRestore.problems(parts.registry))));
     parts.lifecycle.reports(restores::get);
+    FormatRiseLog formats = new FormatRiseLog(parts.formats);
+    parts.lifecycle.onJoin(formats::check);
+    parts.lifecycle.every(FORMAT_CHECK_INTERVAL, formats::check);
   }
 
   static BackupContext backups(Node node) {

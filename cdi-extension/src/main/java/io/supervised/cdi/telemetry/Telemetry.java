@@ -113,6 +113,7 @@ public final class Telemetry {
         .build();
     observed = List.of(
         observeProblems(meter, supervisor),
+        DurabilityMetrics.begin(meter, supervisor),
         countEvents(meter, supervisor, "sent", Counts::sent),
         countEvents(meter, supervisor, "delivered", Counts::delivered),
         countEvents(meter, supervisor, "dropped", Counts::dropped),
@@ -143,18 +144,13 @@ public final class Telemetry {
   }
 
   private static AutoCloseable observeProblems(Meter meter, ClusterSupervisor supervisor) {
-    ObservableLongMeasurement count = meter
-        .gaugeBuilder("supervised.problem.count")
-        .ofLongs()
-        .setUnit("{problem}")
-        .setDescription("Entries in the cluster's problem list")
-        .buildObserver();
-    ObservableLongMeasurement affected = meter
-        .gaugeBuilder("supervised.problem.affected")
-        .ofLongs()
-        .setUnit("{item}")
-        .setDescription("Children, store entries, nodes or certificates that have a problem")
-        .buildObserver();
+    ObservableLongMeasurement count = gauge(
+        meter, "supervised.problem.count", "{problem}", "Entries in the cluster's problem list");
+    ObservableLongMeasurement affected = gauge(
+        meter,
+        "supervised.problem.affected",
+        "{item}",
+        "Children, store entries, nodes or certificates that have a problem");
     return meter.batchCallback(
         () -> {
           if (supervisor.hasJoined()) {
@@ -167,6 +163,17 @@ public final class Telemetry {
         },
         count,
         affected);
+  }
+
+  /** A gauge for a batch callback. */
+  static ObservableLongMeasurement gauge(
+      Meter meter, String name, String unit, String description) {
+    return meter
+        .gaugeBuilder(name)
+        .ofLongs()
+        .setUnit(unit)
+        .setDescription(description)
+        .buildObserver();
   }
 
   /** Reading the metrics must not start the children while the application still prepares what they need. */

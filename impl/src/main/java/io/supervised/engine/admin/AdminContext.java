@@ -8,8 +8,10 @@ import io.supervised.engine.node.options.Setting;
 import io.supervised.engine.operator.NodeActivity;
 import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,4 +35,6 @@ public record AdminContext(
     List<Setting> settings,
     Function<Duration, ProblemList> problems,
     Supplier<Set<String>> drainedNodes,
-    List<CertificateMonitor> certificates) {}
+    List<CertificateMonitor> certificates,
+    Supplier<FormatReport> formats,
+    Supplier<Optional<Instant>> lastBackup) {}

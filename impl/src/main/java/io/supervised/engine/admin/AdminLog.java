@@ -19,6 +19,9 @@ public interface AdminLog extends BasicLogger {
 
   AdminLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), AdminLog.class, "io.supervised.admin");
+  AdminLog CLUSTER_LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), AdminLog.class, "io.supervised");
+
   AdminLog LOCK_LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), AdminLog.class, "io.supervised.lock");
 
@@ -228,4 +231,17 @@ public interface AdminLog extends BasicLogger {
       value =
           "The child of lock '%s' does not match this node's supervised-lock. Check that no other bean uses its name")
   IllegalStateException unusable(String lock, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7210,
+      value =
+          "The format level of the cluster has risen from %d to %d, because all members support it. Nodes with a lower level can no longer join")
+  void formatLevelRose(int before, int level);
+
+  @Message(
+      id = 7211,
+      value =
+          "Terminating the entities of type '%1$s' deletes their states, so nothing was done without a confirmation. Repeat the type in the parameter confirm")
+  IllegalArgumentException notConfirmed(String type);
 }

@@ -9,7 +9,7 @@ import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -26,7 +26,7 @@ final class ChildCounter {
 
   private final Supervisor supervisor;
   private final LongSupplier clock;
-  private final Cached<Count> count = new Cached<>(this::count, null);
+  private final Cached<Count> count = new Cached<>(this::count);
 
   // separate, because only these counts may need the database or read evicted children
   private final Cached<Long> passivated;
@@ -40,8 +40,8 @@ final class ChildCounter {
   ChildCounter(Supervisor supervisor, PassivatedChildren children, LongSupplier clock) {
     this.supervisor = supervisor;
     this.clock = clock;
-    this.passivated = new Cached<>(() -> supervisor.countPassivatedChildren(), 0L);
-    this.passivatedByBean = new Cached<>(() -> children.countByBean(), Map.of());
+    this.passivated = new Cached<>(() -> supervisor.countPassivatedChildren());
+    this.passivatedByBean = new Cached<>(() -> children.countByBean());
   }
 
   /**
@@ -84,36 +84,42 @@ final class ChildCounter {
   record Figures(long children, long active, long givenUp, long restarts) {}
 
   record Bean(
-      String bean, @Inline Figures figures, @Inline TrafficReport.Calls calls, long passivated) {}
+      String bean,
+      @Inline Figures figures,
+      @Inline TrafficReport.Calls calls,
+      Optional<Long> passivated) {}
+
+  /**
+   * The outcome of counting. An operator needs the status while the store is unavailable, and its problems then name the cause.
+   *
+   * @param last the last result; empty if counting has never succeeded
+   * @param failure present if the last attempt has failed
+   */
+  record Reading<T>(Optional<T> last, Optional<StateUnavailableException> failure) {}
 
   private final class Cached<T> {
 
     private final Supplier<T> source;
-    private final @Nullable T fallback;
-    private @Nullable T last;
+    private @Nullable Reading<T> reading;
     private long next;
 
-    /** With a fallback, the last result stays while the store is unavailable: an operator needs the status then, and its problems name the cause. */
-    Cached(Supplier<T> source, @Nullable T fallback) {
+    Cached(Supplier<T> source) {
       this.source = source;
-      this.fallback = fallback;
     }
 
-    synchronized T get() {
+    synchronized Reading<T> get() {
       long begun = clock.getAsLong();
-      if (last == null || begun - next >= 0) {
+      if (reading == null || begun - next >= 0) {
         try {
-          last = source.get();
+          reading = new Reading<>(Optional.of(source.get()), Optional.empty());
         } catch (StateUnavailableException unavailable) {
-          if (fallback == null) {
-            throw unavailable;
-          }
-          last = Objects.requireNonNullElse(last, fallback);
+          reading = new Reading<>(
+              reading == null ? Optional.empty() : reading.last(), Optional.of(unavailable));
         }
         long ended = clock.getAsLong();
         next = ended + CACHE_FACTOR * (ended - begun);
       }
-      return last;
+      return reading;
     }
   }
 
@@ -125,10 +131,14 @@ final class ChildCounter {
   }
 
   Count snapshot() {
-    return count.get();
+    Reading<Count> reading = count.get();
+    reading.failure().ifPresent(unavailable -> {
+      throw unavailable;
+    });
+    return reading.last().orElseThrow();
   }
 
-  long passivated() {
+  Reading<Long> passivated() {
     return passivated.get();
   }
 
@@ -148,12 +158,18 @@ final class ChildCounter {
   /** Returns a row for each bean that has children, passivated ones included, with the calls for its name. */
   List<Bean> beans(Function<String, TrafficReport.Calls> calls) {
     Count all = snapshot();
-    Map<String, Long> idle = passivated() == 0 ? Map.of() : passivatedByBean.get();
+    Optional<Map<String, Long>> idle = passivated()
+        .last()
+        .flatMap(
+            total -> total == 0 ? Optional.of(Map.of()) : passivatedByBean.get().last());
     Map<String, Tally> tallies = new TreeMap<>(all.beans());
-    idle.keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
+    idle.orElse(Map.of()).keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
     List<Bean> beans = new ArrayList<>();
-    tallies.forEach((name, tally) ->
-        beans.add(new Bean(name, tally.figures(), calls.apply(name), idle.getOrDefault(name, 0L))));
+    tallies.forEach((name, tally) -> beans.add(new Bean(
+        name,
+        tally.figures(),
+        calls.apply(name),
+        idle.map(counts -> counts.getOrDefault(name, 0L)))));
     return beans;
   }
 }

@@ -35,9 +35,14 @@ public final class MetricRoutes {
 
   private final ClusterOperator cluster;
   private final Supplier<List<MissingNode>> missing;
+  private final Supplier<FormatReport> formats;
   private final ClusterHistory history = new ClusterHistory();
 
-  public MetricRoutes(ClusterOperator cluster, Supplier<List<MissingNode>> missing) {
+  public MetricRoutes(
+      ClusterOperator cluster,
+      Supplier<List<MissingNode>> missing,
+      Supplier<FormatReport> formats) {
+    this.formats = formats;
     this.missing = missing;
     this.cluster = cluster;
   }
@@ -51,18 +56,28 @@ public final class MetricRoutes {
   private Response nodes() {
     Map<String, NodeFacts> answers = cluster.survey(NodeOperator::facts);
     record Member(
-        String node, String address, @Inline @Nullable NodeFacts facts) {}
+        String node,
+        String address,
+        @Inline @Nullable NodeFacts facts,
+        Optional<Integer> formatLevel) {}
     record Missing(String node, String address, Instant since) {}
     record Report(
-        List<String> silentNodes, List<Member> nodes, List<Missing> missing, List<Store> stores) {}
+        List<String> silentNodes,
+        int formatLevel,
+        List<Member> nodes,
+        List<Missing> missing,
+        List<Store> stores) {}
+    FormatReport levels = formats.get();
     List<Member> members = new ArrayList<>();
     cluster
         .addresses()
-        .forEach((node, address) -> members.add(new Member(node, address, answers.get(node))));
+        .forEach((node, address) ->
+            members.add(new Member(node, address, answers.get(node), levels.levelOf(node))));
     List<Missing> absent = missing.get().stream()
         .map(node -> new Missing(node.name(), node.address(), node.since().truncatedTo(SECONDS)))
         .toList();
-    return Response.of(new Report(cluster.silent(answers), members, absent, stores()));
+    return Response.of(
+        new Report(cluster.silent(answers), levels.level(), members, absent, stores()));
   }
 
   private record Store(

@@ -31,13 +31,17 @@ record StatusReport(AdminContext node, ChildCounter counts) {
       boolean quorum,
       boolean ready,
       @Inline Figures figures,
-      long passivated,
+      Optional<Long> passivated,
+      Optional<Boolean> passivatedUnavailable,
+      int formatLevel,
+      Optional<Instant> lastBackup,
       List<Certificate> certificates,
       List<Member> nodes) {}
 
   record Certificate(String certificate, Optional<Instant> expires) {}
 
-  record Member(String node, @Inline Figures figures, boolean drained) {}
+  record Member(
+      String node, @Inline Figures figures, boolean drained, Optional<Integer> formatLevel) {}
 
   Problems problems() {
     ProblemList list = node.problems().apply(WAIT);
@@ -56,6 +60,8 @@ record StatusReport(AdminContext node, ChildCounter counts) {
     Problems problems = problems();
     ChildCounter.Count count = counts.snapshot();
     Set<String> drained = node.drainedNodes().get();
+    ChildCounter.Reading<Long> passivated = counts.passivated();
+    FormatReport formats = node.formats().get();
     return new Status(
         problems,
         node.cluster(),
@@ -63,13 +69,17 @@ record StatusReport(AdminContext node, ChildCounter counts) {
         supervisor.hasQuorum(),
         node.health().get().ready(),
         count.all().figures(),
-        counts.passivated(),
+        passivated.last(),
+        passivated.failure().map(cause -> true),
+        formats.level(),
+        node.lastBackup().get().map(time -> time.truncatedTo(ChronoUnit.SECONDS)),
         node.certificates().stream()
             .map(each -> new Certificate(each.use(), each.expiry()))
             .toList(),
         supervisor.nodes().stream()
             .map(ClusterNode::name)
-            .map(name -> new Member(name, count.ofNode(name), drained.contains(name)))
+            .map(name ->
+                new Member(name, count.ofNode(name), drained.contains(name), formats.levelOf(name)))
             .toList());
   }
 }

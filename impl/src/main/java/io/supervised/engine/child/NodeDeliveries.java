@@ -36,6 +36,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,7 @@ public final class NodeDeliveries {
   private volatile @Nullable Directory directory;
   private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
   private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
+  private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
   private @Nullable Instant parkedSince;
 
   NodeDeliveries(Collection<LiveChild> children, Clock base, Codec codec) {
@@ -181,6 +183,17 @@ public final class NodeDeliveries {
 
   public void onAdvance(Runnable listener) {
     clockListeners.add(listener);
+  }
+
+  /** Sets the observer that gets the bean and the lateness, in milliseconds, of each attempt to deliver a reminder. */
+  public void onReminder(ObjLongConsumer<String> observer) {
+    reminders = observer;
+  }
+
+  void attemptStarted(SupervisedBean bean, PendingMessage entry) {
+    if (entry.isReminder() && !entry.isUndeliverable()) {
+      reminders.accept(bean.name(), Math.max(0, clock.millis() - entry.nextAttempt()));
+    }
   }
 
   /** Whether no child is starting or stopping, and no active child has a delivery that is due or in flight. */

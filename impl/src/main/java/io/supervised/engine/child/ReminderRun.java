@@ -47,6 +47,7 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
 
   private void fire(PendingMessage entry) {
     try {
+      host.deliveries().attemptStarted(child.bean(), entry);
       Object result = invoke(entry);
       if (result instanceof HeldReply committed) {
         var unused =
@@ -130,9 +131,7 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
         }
         PendingMessage next =
             entry.nextOccurrence(child.ledger().nextId(), child.now().toEpochMilli());
-        keeper
-            .ledger()
-            .change(ledger -> ledger.with(backlog -> backlog.update(entry, any -> next)));
+        keeper.ledger().change(ledger -> ledger.with(backlog -> backlog.consume(entry, next)));
       });
     }
   }

@@ -89,7 +89,7 @@ function showTotals(status, top, stores) {
   update(byId('totals'), [status, top, available], () => [
     ['Nodes', count(status.nodes.length)],
     ['Active children', filterLink(count(status.active), 'state', 'ACTIVE')],
-    ['Passivated children', filterLink(count(status.passivated), 'state', 'PASSIVATED')],
+    ['Passivated children', status.passivatedUnavailable ? 'unknown' : filterLink(count(status.passivated), 'state', 'PASSIVATED')],
     ['Unavailable children', failures(status.children - available)],
     ['Calls, last minute', count(top.calls)],
     ['Error rate, last minute', figure(top.errorPercent) + ' %'],
@@ -122,6 +122,7 @@ function showNodes(status, processes) {
     ['Status', nodeStatus],
     ['Address', row => row.address],
     ['Version', row => row.missing ? '' : row.version || 'unknown'],
+    ['Format level', row => row.formatLevel, 'number'],
     ['Java', row => row.java],
     ['Uptime', row => row.java && uptime(row.uptimeSeconds)],
     ['Heap', row => row.java && [bar(row.heapUsedBytes / row.heapMaxBytes), `${bytes(row.heapUsedBytes)} of ${bytes(row.heapMaxBytes)}`]],
@@ -150,8 +151,8 @@ async function showBeans() {
   const [beans, {methods, silentNodes}] = await Promise.all([get('beans'), get('methods')]);
   fill('beans', [
     ['Bean', row => filterLink(row.bean, 'bean', row.bean), 'long'],
-    ['Children', row => count(row.children + row.passivated), 'number'],
-    ['Passivated', row => count(row.passivated), 'number'],
+    ['Children', row => row.passivated === undefined ? 'unknown' : count(row.children + row.passivated), 'number'],
+    ['Passivated', row => count(row.passivated) || 'unknown', 'number'],
     ...COUNTS.slice(1), ...CALLS, BUSY,
   ], beans, 'No children');
   fill('methods', [['Method', row => row.bean + '.' + row.method, 'long'], ...CALLS, BUSY], methods, 'No calls');
@@ -183,14 +184,24 @@ async function showParked() {
   fill('parked', [CHILD_COLUMN, ['Parked', row => count(row.parked), 'number']], children);
 }
 
+/** The node refuses a listing while its store is unavailable. That must not hide the children that run. */
+function unlisted(failed) {
+  if (failed.status !== 409) {
+    throw failed;
+  }
+  return {children: [], error: failed.message};
+}
+
 /** Lists children, passivated ones last, unless the query changes in the meantime. */
 async function listChildren(table, hint, currentQuery) {
   const query = currentQuery();
   const queries = query.state || query.node ? [query] : [query, {...query, state: 'PASSIVATED'}];
-  const pages = await Promise.all(queries.map(each => get('children', each)));
+  const pages = await Promise.all(queries.map(each => get('children', each).catch(unlisted)));
   if (JSON.stringify(query) === JSON.stringify(currentQuery())) {
     const rows = pages.flatMap(page => page.children.sort((one, other) => one.child.localeCompare(other.child, 'en', {numeric: true})));
-    fill(table, CHILD_COLUMNS, rows, 'No matching children');
+    const error = pages.find(page => page.error)?.error;
+    fill(table, CHILD_COLUMNS, rows, error ? '' : 'No matching children');
+    note(table + '-error', error && 'The list is incomplete. ' + error);
     byId(hint).hidden = !pages.some(page => page.more);
     offerBeans(rows);
   }

@@ -36,7 +36,9 @@ public class AdminEndpointTest {
               List.of(),
               wait -> ProblemList.EMPTY,
               Set::of,
-              List.of())),
+              List.of(),
+              () -> new FormatReport(1, Map.of()),
+              Optional::empty)),
           EndpointOpener.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);
       return opened.map(AdminEndpoint::url);

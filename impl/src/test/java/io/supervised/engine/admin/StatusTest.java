@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.SupervisedException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.ShopCluster.Order;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -18,6 +19,7 @@ import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import javax.sql.DataSource;
@@ -108,6 +111,64 @@ class StatusTest {
             .containsPattern(
                 "\"south\",\"location\":[^}]*\"continue\",\"failing\":false[^}]*\"backlog\":0");
       });
+    }
+  }
+
+  @Test
+  void the_format_level_is_shown_and_its_rise_is_logged() {
+    int older = FormatGate.CURRENT - 1;
+    LogCapture log = new LogCapture();
+    try (TestNodes nodes = new TestNodes("format-status-test")) {
+      OwnershipOptions usual = OwnershipOptions.defaults();
+      OwnershipOptions held = new OwnershipOptions(
+          usual.lease(),
+          usual.quorum(),
+          usual.trustsRefusals(),
+          usual.available(),
+          usual.tieBreaker(),
+          usual.waitForSilent(),
+          older);
+      ClusterSupervisor old = nodes.start(nodes.configuration().with(held).named("old"));
+      ClusterSupervisor node = nodes.start(
+          new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false),
+          "new");
+
+      assertThat(List.of(command(node, "status"), command(node, "nodes")))
+          .allSatisfy(report -> assertThat(report)
+              .contains("\"formatLevel\":" + older + ",")
+              .containsPattern("\"node\":\"old\"[^}]*\"formatLevel\":" + older)
+              .containsPattern("\"node\":\"new\"[^}]*\"formatLevel\":" + FormatGate.CURRENT));
+      assertThat(log.with("SUPV07210")).isEmpty();
+
+      old.close();
+
+      await().atMost(SOON).until(() -> !log.with("SUPV07210").isEmpty());
+      assertThat(command(node, "status")).contains("\"formatLevel\":" + FormatGate.CURRENT + ",");
+    } finally {
+      log.close();
+    }
+  }
+
+  @Test
+  void the_last_backup_is_known_to_other_nodes_and_after_a_restart(@TempDir Path folder) {
+    try (ShopCluster cluster = new ShopCluster("backup-status-test")) {
+      ClusterSupervisor north = cluster.start("north", folder.resolve("north"), Order::new);
+      ClusterSupervisor south = cluster.start("south", folder.resolve("south"), Order::new);
+      assertThat(command(south, "status")).doesNotContain("lastBackup");
+
+      String taken = command(north, "backup", folder.resolve("backup").toString())
+          .replaceAll("(?s).*\"taken\":\"([^.Z]+).*", "$1");
+
+      String recorded = "\"lastBackup\":\"" + taken + "Z";
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(command(south, "status")).contains(recorded));
+      north.close();
+      south.close();
+      ClusterSupervisor restarted = cluster.start("south", folder.resolve("south"), Order::new);
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(command(restarted, "status")).contains(recorded));
     }
   }
 }

@@ -33,8 +33,8 @@ final class AdminClient {
 
   private final String url;
   private final String token;
-  private final boolean json;
   private final String cacert;
+  private boolean json;
   private Duration readTimeout = TIMEOUT;
 
   AdminClient(RootCommand options) {
@@ -70,6 +70,12 @@ final class AdminClient {
   /** Lets the node stay silent for this long, at most 24 days, in addition to the usual 30 seconds. */
   AdminClient withExtraTimeout(Duration extra) {
     readTimeout = TIMEOUT.plus(extra);
+    return this;
+  }
+
+  /** Requests JSON even if the command prints tables. */
+  AdminClient withJson() {
+    json = true;
     return this;
   }
 

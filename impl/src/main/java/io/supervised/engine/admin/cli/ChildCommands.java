@@ -145,7 +145,7 @@ final class ChildCommands {
 
     private byte[] content() throws IOException {
       if (file.toString().equals("-")) {
-        return System.in.readAllBytes();
+        return root().in.readAllBytes();
       } else if (Files.isDirectory(file) || !Files.isReadable(file)) {
         throw new CommandFailure(ExitCodes.FAILED, "'" + file + "' is not a readable file");
       }

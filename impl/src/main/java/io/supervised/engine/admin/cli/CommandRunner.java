@@ -2,6 +2,7 @@ package io.supervised.engine.admin.cli;
 
 import io.supervised.engine.base.text.Durations;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -28,7 +29,13 @@ public final class CommandRunner {
    * @param terminal whether {@code out} is an interactive terminal
    */
   public static int run(boolean terminal, PrintStream out, PrintStream err, String... arguments) {
-    return new CommandLine(new RootCommand(terminal, out, err))
+    return run(terminal, System.in, out, err, arguments);
+  }
+
+  /** The same with another source than standard input. */
+  public static int run(
+      boolean terminal, InputStream in, PrintStream out, PrintStream err, String... arguments) {
+    return new CommandLine(new RootCommand(terminal, in, out, err))
         .setOut(new PrintWriter(out, true, Charset.defaultCharset()))
         .setErr(new PrintWriter(err, true, Charset.defaultCharset()))
         .setExpandAtFiles(false) // a child's name may start with @

@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.cli;
 
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Objects;
 import picocli.CommandLine;
@@ -31,6 +32,7 @@ import picocli.CommandLine.ScopeType;
       ClusterReports.Health.class,
       ChildCommands.Restart.class,
       ChildCommands.Terminate.class,
+      TerminateEntitiesCommand.class,
       ChildCommands.Move.class,
       ChildCommands.Run.class,
       ChildCommands.State.class,
@@ -90,10 +92,12 @@ final class RootCommand {
   boolean version;
 
   final boolean terminal;
+  final InputStream in;
   final PrintStream out;
   final PrintStream err;
 
-  RootCommand(boolean terminal, PrintStream out, PrintStream err) {
+  RootCommand(boolean terminal, InputStream in, PrintStream out, PrintStream err) {
+    this.in = in;
     this.terminal = terminal;
     this.out = out;
     this.err = err;

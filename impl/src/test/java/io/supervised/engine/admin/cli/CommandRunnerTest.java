@@ -150,7 +150,7 @@ class CommandRunnerTest {
           throw new IOException("disk");
         }));
     start(Optional.empty());
-    RootCommand options = new RootCommand(false, out, out);
+    RootCommand options = new RootCommand(false, System.in, out, out);
     options.url = server.url();
     options.token = TOKEN;
     AdminClient client = new AdminClient(options);

@@ -1,0 +1,92 @@
+package io.supervised.cdi.telemetry;
+
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.NodeMeters;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Exports the {@link NodeMeters}, which show whether the store, deliveries and backups keep up. Thread-safe. */
+final class DurabilityMetrics implements NodeMeters.Observer, AutoCloseable {
+
+  /** Bucket boundaries in seconds, from an append to a journal up to the store's time limits. */
+  private static final List<Double> WRITE_BOUNDS =
+      List.of(0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0);
+
+  /** Bucket boundaries in seconds, from a timer's jitter up to a long outage. */
+  private static final List<Double> LATENESS_BOUNDS =
+      List.of(0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 10.0, 30.0, 60.0, 300.0, 900.0, 3600.0);
+
+  private final DoubleHistogram writes;
+  private final DoubleHistogram lateness;
+  private final BatchCallback gauges;
+
+  private DurabilityMetrics(Meter meter, ClusterSupervisor supervisor) {
+    writes = meter
+        .histogramBuilder("supervised.store.write.duration")
+        .setUnit("s")
+        .setDescription("Duration of this node's writes to the store, each of one batch")
+        .setExplicitBucketBoundariesAdvice(WRITE_BOUNDS)
+        .build();
+    lateness = meter
+        .histogramBuilder("supervised.reminder.lateness")
+        .setUnit("s")
+        .setDescription("Time from when a reminder was due to its delivery on this node")
+        .setExplicitBucketBoundariesAdvice(LATENESS_BOUNDS)
+        .build();
+    gauges = gauges(meter, supervisor);
+  }
+
+  static DurabilityMetrics begin(Meter meter, ClusterSupervisor supervisor) {
+    DurabilityMetrics metrics = new DurabilityMetrics(meter, supervisor);
+    supervisor.meters().observeWith(metrics);
+    return metrics;
+  }
+
+  private static BatchCallback gauges(Meter meter, ClusterSupervisor supervisor) {
+    ObservableLongMeasurement backlog = Telemetry.gauge(
+        meter, "supervised.store.backlog", "{entry}", "Entries that this node has not stored yet");
+    ObservableLongMeasurement parked = Telemetry.gauge(
+        meter,
+        "supervised.delivery.parked",
+        "{delivery}",
+        "Parked reminders and messages of this node's children");
+    ObservableLongMeasurement backupAge = Telemetry.gauge(
+        meter, "supervised.backup.age", "s", "Time since the cluster's last complete backup began");
+    NodeMeters node = supervisor.meters();
+    return meter.batchCallback(
+        () -> {
+          if (supervisor.hasJoined()) {
+            node.storeBacklog().ifPresent(backlog::record);
+            parked.record(node.parkedDeliveries());
+            // another node's clock may be ahead
+            node.lastBackup()
+                .ifPresent(taken -> backupAge.record(
+                    Math.max(0, Duration.between(taken, Instant.now()).toSeconds())));
+          }
+        },
+        backlog,
+        parked,
+        backupAge);
+  }
+
+  @Override
+  public void storeWritten(long nanos) {
+    writes.record(nanos / 1e9);
+  }
+
+  @Override
+  public void reminderStarted(String bean, long lateMillis) {
+    lateness.record(lateMillis / 1e3, Attributes.of(Telemetry.BEAN, bean));
+  }
+
+  @Override
+  public void close() {
+    gauges.close();
+  }
+}

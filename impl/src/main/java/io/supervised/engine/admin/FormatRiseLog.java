@@ -1,0 +1,24 @@
+package io.supervised.engine.admin;
+
+import io.supervised.engine.base.format.FormatGate;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Logs when the format level of the cluster rises, because older releases cannot join from then on. Thread-safe. */
+public final class FormatRiseLog {
+
+  private final FormatGate gate;
+  private final AtomicInteger known = new AtomicInteger(Integer.MAX_VALUE);
+
+  public FormatRiseLog(FormatGate gate) {
+    this.gate = gate;
+  }
+
+  /** To be called at the join, whose level is no rise, and then periodically. */
+  public void check() {
+    int level = gate.level();
+    int before = known.getAndSet(level);
+    if (level > before) {
+      AdminLog.CLUSTER_LOG.formatLevelRose(before, level);
+    }
+  }
+}
