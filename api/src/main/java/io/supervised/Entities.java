@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  * {@link IllegalArgumentException} for a text id that is null, empty or too long.
  *
  * <p>{@link #ifExists(String)}, {@link #ids()} and {@link #count()} cover active and passivated entities on all nodes, and activate none. They
- * throw {@link NotExecutedException} if this node is not running or has lost quorum.
+ * throw {@link NotExecutedException} if this node is not running, has lost quorum, or cannot give a current answer within
+ * {@code supervised.call.deadline}.
+ *
+ * <p>The calls, lookups and deletions of one entity are linearizable; {@code ids} and {@code count} are not. If the class has a {@link Creates}
+ * method, only calls to such methods create an entity.
  *
  * @param <T> the entity class or one of its interfaces
  */
@@ -90,7 +94,8 @@ public interface Entities<T> {
 
   /**
    * Returns a proxy of an entity if it exists. Neither this method nor the proxy ever creates an entity: if the entity is deleted or expires
-   * meanwhile, a call throws {@link NoSuchChildException}. The proxy cannot be serialized.
+   * meanwhile, a call throws {@link NoSuchChildException}. The proxy cannot be serialized. This method waits for the node that is
+   * responsible for the id, and sees every creation and deletion that was acknowledged before.
    *
    * @param id the id
    * @return the proxy; empty if the entity does not exist
@@ -119,7 +124,8 @@ public interface Entities<T> {
 
   /**
    * Deletes an entity with its state, reminders and idempotency keys, with the guarantees of {@link Supervisor#terminateChild}. It neither
-   * creates nor activates the entity. The id can be used again, and then starts with an empty state.
+   * creates nor activates the entity. The id can be used again, and then starts with an empty state. One invocation deletes at most one
+   * entity, even across a failover.
    *
    * @param id the id
    * @return false if the entity did not exist

@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  *   }
  * }</pre>
  *
- * <p>The first call to an id creates the entity. Its state is replicated before each call is answered ({@link Durability#EACH_CALL}), a
+ * <p>The first call to an id creates the entity, unless the class has a {@link Creates} method. Its state is replicated before each call is answered ({@link Durability#EACH_CALL}), a
  * call that throws an exception is rolled back ({@link Atomic}), and an idle entity is passivated. The class needs {@link Keep} fields or
  * {@link Stateful}. Otherwise the rules and the {@code supervised.bean.<name>} configuration keys of {@link Supervised} apply.
  *
@@ -57,7 +57,8 @@ public @interface SupervisedEntity {
   /**
    * The idle time after which a passivated entity is deleted with its state, without being activated. It is measured from the last call,
    * message or scheduled run, by the nodes' wall clocks, and continues across failovers and restarts. An entity does not expire while it
-   * has a reminder or an undelivered message. The next call to its id creates a new entity.
+   * has a reminder or an undelivered message. The next call to its id creates a new entity. An entity that was active when it moved
+   * or its node stopped can expire later, by a tenth of this time or by a second, whichever is longer.
    *
    * <p>Default: never. Configuration key: {@code supervised.bean.<name>.expire-after}.
    *

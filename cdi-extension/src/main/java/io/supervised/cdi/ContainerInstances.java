@@ -7,6 +7,7 @@ import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
+import io.supervised.engine.ChildBoundSupervisor;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.bean.InstanceFactory;
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -34,6 +35,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   private final RequestContexts requests;
   private final CallContexts calls;
   private final List<Field> eventFields;
+  private final List<Field> supervisorFields;
 
   ContainerInstances(
       BeanManager container,
@@ -49,6 +51,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     this.contexts = contexts;
     this.calls = calls;
     this.eventFields = ChildBoundEvent.fieldsOf(type);
+    this.supervisorFields = ChildBoundSupervisor.fieldsOf(type);
     this.requests = new RequestContexts(container);
   }
 
@@ -58,6 +61,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     T made = frames.creating(type, child, () -> inContexts(() -> bean.create(context)));
     Object real = RealInstance.of(made, type);
     ChildBoundEvent.bind(eventFields, real, child, frames);
+    ChildBoundSupervisor.bind(supervisorFields, real, child);
     return new Instance() {
       @Override
       @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module

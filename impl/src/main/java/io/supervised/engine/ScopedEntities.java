@@ -4,26 +4,41 @@ import io.supervised.Child;
 import io.supervised.Entities;
 import io.supervised.IdPage;
 import io.supervised.Supervisor;
+import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.call.CallLog;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.SupervisorLocator;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.node.EntityReader;
+import io.supervised.engine.node.Node;
+import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.directory.BeanChildren;
-import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entities of one type within one supervisor. Thread-safe. */
 @SuppressWarnings("serial") // writeReplace substitutes a serial form
 record ScopedEntities<T>(
-    Class<T> type, EntityType entity, Supervisor supervisor, SupervisorScope scope, NodeSlot slot)
+    Class<T> type,
+    EntityType entity,
+    Supervisor supervisor,
+    SupervisorScope scope,
+    NodeSlot slot,
+    Optional<Duration> deadline)
     implements Entities<T>, Serializable {
   private static final int PAGE_SIZE = 1_000;
+
+  /** The same entities, whose operations go through an equivalent supervisor. */
+  ScopedEntities<T> through(Supervisor equivalent) {
+    return new ScopedEntities<>(type, entity, equivalent, scope, slot, deadline);
+  }
 
   @Override
   public Child<T> child(String id) {
@@ -33,9 +48,20 @@ record ScopedEntities<T>(
   @Override
   public Optional<T> ifExists(String id) {
     ChildReference<T> child = (ChildReference<T>) child(id);
-    return children().contains(child.fullName())
-        ? Optional.of(child.existingOnly().proxy())
-        : Optional.empty();
+    return exists(child.fullName()) ? Optional.of(child.existingOnly().proxy()) : Optional.empty();
+  }
+
+  /** Only the holder of a name knows of a creation or deletion in flight. The holders of the previous release cannot be asked. */
+  private boolean exists(String name) {
+    BlockingGuard.check("ifExists");
+    Node node = node();
+    if (!node.directory().formats().allows(Registrar.LOOKUP_LEVEL)) {
+      return read(children -> children.contains(name));
+    }
+    return node.operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline)
+        .findBean(name)
+        .filter(childrenOn(node)::isBean)
+        .isPresent();
   }
 
   @Override
@@ -54,24 +80,29 @@ record ScopedEntities<T>(
 
   @Override
   public IdPage ids(@Nullable String from, int limit) {
-    return children()
-        .page(from, limit, (name, entry) -> entity.idOf(scope.local(name)), IdPage::new);
+    return read(children ->
+        children.page(from, limit, (name, entry) -> entity.idOf(scope.local(name)), IdPage::new));
   }
 
   @Override
   public long count() {
-    return children().count();
+    return read(BeanChildren::count);
   }
 
-  /** A node without a current view must not claim that an entity is absent. */
-  private BeanChildren children() {
-    Directory directory = slot.node()
-        .orElseThrow(() -> EngineLog.LOG.commandWithoutNode("The lookup of " + this))
-        .directory();
-    if (directory.hasLostQuorum()) {
-      throw EngineLog.LOG.entitiesWithoutQuorum(entity.name());
-    }
-    return directory.childrenOf(entity.name(), scope.prefix() + entity.prefix());
+  private <R> R read(Function<BeanChildren, R> query) {
+    Node node = node();
+    return new EntityReader(node, entity.name())
+        .read(
+            deadline.orElse(node.parts().configuration.calls().deadline()),
+            () -> query.apply(childrenOn(node)));
+  }
+
+  private Node node() {
+    return slot.node().orElseThrow(() -> EngineLog.LOG.commandWithoutNode("The lookup of " + this));
+  }
+
+  private BeanChildren childrenOn(Node node) {
+    return node.directory().childrenOf(entity.name(), scope.prefix() + entity.prefix());
   }
 
   private String name(@Nullable String id) {

@@ -74,7 +74,7 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public <T> Entities<T> entities(Class<T> type) {
-    return new ScopedEntities<>(type, slot.entityType(type), this, scope, slot);
+    return new ScopedEntities<>(type, slot.entityType(type), this, scope, slot, deadline);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.supervised.Undeliverable;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.TimerRules;
+import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Receivers;
 import java.lang.reflect.AnnotatedElement;
@@ -51,6 +52,7 @@ public final class CallRules {
       }
     }
     definitionErrors.addAll(TimerRules.definitionErrors(bean));
+    definitionErrors.addAll(CreatingMethods.definitionErrors(bean));
     var unused = DeliveryRules.of(bean, definitionErrors::add);
     if (Declarations.annotationsIn(bean).anyMatch(Undeliverable.class::isInstance)) {
       Receivers.ofUndeliverable(bean)

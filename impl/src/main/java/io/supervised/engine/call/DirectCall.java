@@ -52,6 +52,11 @@ final class DirectCall implements Delivery {
   }
 
   @Override
+  public boolean isDirect() {
+    return true;
+  }
+
+  @Override
   public boolean isConcurrent() {
     return target.concurrent();
   }

@@ -36,6 +36,7 @@ final class IncomingCall implements Delivery {
    * @param context applies the propagated context to the executing thread
    * @param run identifies this execution in a {@link CallChains}
    * @param caller identifies the caller in the call chain
+   * @param mayCreate as {@link Delivery#mayCreate}
    * @param mayBegin checked immediately before the call runs; false if it must not run, because it would overtake a
    *     refused call
    */
@@ -50,6 +51,7 @@ final class IncomingCall implements Delivery {
       Function<Method, ContextPropagation.Scope> context,
       Object run,
       Function<ClusterNode, Caller> caller,
+      BooleanSupplier mayCreate,
       BooleanSupplier mayBegin,
       @Nullable CallerThread callerThread) {}
 
@@ -61,6 +63,10 @@ final class IncomingCall implements Delivery {
     Invocation(Method method, @Nullable Object[] arguments) {
       this.method = method;
       this.arguments = arguments;
+    }
+
+    Method method() {
+      return method;
     }
   }
 
@@ -84,6 +90,11 @@ final class IncomingCall implements Delivery {
   @Override
   public @Nullable CallIdentity identity() {
     return request.identity();
+  }
+
+  @Override
+  public boolean mayCreate() {
+    return request.mayCreate().getAsBoolean();
   }
 
   @Override

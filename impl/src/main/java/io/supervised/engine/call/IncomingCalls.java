@@ -2,11 +2,13 @@ package io.supervised.engine.call;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
+import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.core.NodeId;
@@ -134,6 +136,7 @@ final class IncomingCalls {
         method -> local.propagation().enter(type, method, CallRouter.propagated(call.context())),
         concurrent ? reply : call.child(),
         here -> cluster.callerOf(call.caller()),
+        () -> mayCreate(type, call),
         () -> tryBegin(call, reply),
         call.callerThread());
     reply.concurrent = concurrent;
@@ -144,6 +147,29 @@ final class IncomingCalls {
     StoredValues values = local.deliveries().values(bean);
     Object message = values.readMessage((byte[]) requireNonNull(call.arguments().get()[0]));
     return new IncomingCall.Invocation(values.receivers().find(message), new Object[] {message});
+  }
+
+  /** Whether a call may start a child of a bean that accepts it. Only the child's own thread may decode a message to find its handler. */
+  private boolean mayStart(Class<?> bean, Arrival call) {
+    Target target = local.methods().find(bean, call.type(), call.method());
+    return CallRouter.mayCreate(call.context())
+        && (target == null
+            ? !CreatingMethods.existIn(bean)
+                || local.deliveries().values(bean).receivers().methods().stream()
+                    .anyMatch(handler -> CreatingMethods.mayCreate(bean, handler))
+            : CreatingMethods.mayCreate(bean, target.method()));
+  }
+
+  /** As {@link #mayStart}, but exact for a message too. */
+  private boolean mayCreate(Class<?> bean, Arrival call) {
+    try {
+      return mayStart(bean, call)
+          && (call.method() != BeanMethods.MESSAGE
+              || !CreatingMethods.existIn(bean)
+              || CreatingMethods.mayCreate(bean, message(bean, call).method()));
+    } catch (SerializationException | IllegalArgumentException unreadable) {
+      return true; // the delivery fails with this cause, which tells more than a missing child
+    }
   }
 
   private boolean refuse(Arrival call, ReplyGuard reply, boolean mayWait, boolean hasWaited) {
@@ -165,8 +191,7 @@ final class IncomingCalls {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean known = cluster.isKnownAbsent(absent);
-      Predicate<Class<?>> creatable = CallRouter.mayCreate(call.context()) ? called : bean -> false;
-      if (known && !cluster.startsOnDemand(absent, creatable)) {
+      if (known && !cluster.startsOnDemand(absent, called.and(bean -> mayStart(bean, call)))) {
         reply.refused(RefusalReason.NO_SUCH_CHILD, failure);
       } else if (local.children().awaitsStore(absent)) {
         reply.refused(RefusalReason.NO_STORE, failure);

@@ -77,6 +77,7 @@ enum RefusalReason {
   static RefusalReason of(Refusal refusal) {
     return switch (refusal) {
       case NOT_HERE -> NOT_HERE;
+      case NO_SUCH_CHILD -> NO_SUCH_CHILD;
       case NO_LEASE -> NO_LEASE;
       case OVERLOADED -> OVERLOADED;
       case NO_STORE -> NO_STORE;

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import java.time.Instant;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -18,6 +19,14 @@ public interface ActivationListener {
   /** The child's own termination takes effect. Completes with whether all members know, without waiting for the child to stop. */
   default CompletionStage<Boolean> terminate(LiveChild child) {
     return CompletableFuture.completedStage(false);
+  }
+
+  /**
+   * An entity that expires is about to be used. Completes, once all members know, with the time in epoch milliseconds up to which further uses need
+   * no report. Empty if the activation may not run the call.
+   */
+  default CompletionStage<OptionalLong> use(LiveChild child) {
+    return CompletableFuture.completedStage(OptionalLong.of(Long.MAX_VALUE));
   }
 
   /** The activation has ended for good. */

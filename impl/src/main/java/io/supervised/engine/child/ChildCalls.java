@@ -129,16 +129,30 @@ final class ChildCalls {
       call.refuse(Refusal.NO_LEASE);
     } else if (host.isStoreRefusing() && needsStore(call)) {
       call.refuse(Refusal.NO_STORE);
+    } else if (isUncreated() && hasCaller(call) && !call.mayCreate()) {
+      call.refuse(Refusal.NO_SUCH_CHILD);
+    } else if (call.countsAsUse()
+        && !child.life().recordUse()
+        && (hasCaller(call) || child.life().hasNothingToRetain())) {
+      call.refuse(Refusal.NOT_HERE); // a caller sends it again, whereas a timer would be lost
     } else {
       perform(call, instance, onNodeThread);
     }
   }
 
-  /** A call fails instead if the outbox is stuck, because two terminating children may wait for each other. */
+  private boolean isUncreated() {
+    return child.committing().creation().isPending();
+  }
+
+  private static boolean hasCaller(Delivery call) {
+    return call.identity() != null || call.method().isPresent();
+  }
+
+  /** A call fails instead if the outbox is stuck and no successor can take over, because two terminating children may wait for each other. */
   private boolean waitsForTermination(Delivery call) {
     return child.isTerminating()
-        && (call.identity() != null || call.method().isPresent())
-        && !child.ledger().current().backlog().isFailing();
+        && hasCaller(call)
+        && (child.life().makeWayFor(call) || !child.ledger().current().backlog().isFailing());
   }
 
   private boolean needsStore(Delivery call) {
@@ -154,7 +168,7 @@ final class ChildCalls {
   private void perform(Delivery call, Instance instance, boolean onNodeThread) {
     Running runningCall = running.begin(call.isConcurrent(), onNodeThread);
     host.markCallStarted(); // in this order: a concurrent scan sees the call or the flag
-    if (call.countsAsUse()) {
+    if (call.countsAsUse() && (hasCaller(call) || !isUncreated())) {
       lastUse = host.timerClock().nanoTime();
     }
     if (!call.isConcurrent()) {

@@ -16,6 +16,7 @@ import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.LedgerSection;
+import io.supervised.engine.codec.PendingWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -86,8 +87,11 @@ final class ChildLedger {
     return new MessageId(stream, sequence.incrementAndGet());
   }
 
-  /** A child is not passivated while a delivery is due, and does not expire while any is pending. */
+  /** A child is not passivated while a delivery is due or a stalled termination retries one, and does not expire while any is pending. */
   boolean keepsChildActive() {
+    if (child.life().isStalled() && current().work().due() != PendingWork.NEVER) {
+      return true; // the next activation would not know, and stall again
+    }
     return child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
         ? current().work().due() <= child.now().toEpochMilli()
         : !current().work().isNone();

@@ -10,6 +10,7 @@ import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.CommitContext;
+import io.supervised.engine.child.commit.Creation;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
@@ -26,6 +27,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   private final LiveChild child;
   private final ChildHost host;
   private final CallModes modes;
+  private final Creation creation;
   private final HeldEvents events = new HeldEvents(this);
   private volatile @Nullable Instance instance;
   private volatile boolean initializing = true;
@@ -34,6 +36,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     this.child = child;
     this.host = host;
     this.modes = modes;
+    this.creation = Creation.of(child.plan().existsByState());
   }
 
   void wrap(Instance created) {
@@ -138,11 +141,18 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Override
   public void terminateIfFinished() {
     if (child.replicatedLedger().isFinished()) {
-      host.listener()
-          .terminate(child)
-          .toCompletableFuture()
-          .join(); // the scheduler repeats a failure
+      terminate(); // the scheduler repeats a failure
     }
+  }
+
+  @Override
+  public void terminate() {
+    host.listener().terminate(child).toCompletableFuture().join();
+  }
+
+  @Override
+  public Creation creation() {
+    return creation;
   }
 
   @Override

@@ -24,6 +24,16 @@ public interface Delivery {
     return null;
   }
 
+  /** Whether it is known to be a call that would create the child if that did not exist. May run application code. */
+  default boolean mayCreate() {
+    return false;
+  }
+
+  /** Whether its caller queues it if it is refused. Only the queued call can tell whether it {@link #mayCreate}. */
+  default boolean isDirect() {
+    return false;
+  }
+
   /** The local caller that wants to perform it on its own thread, if any. */
   default @Nullable CallerThread callerThread() {
     return null;

@@ -26,6 +26,8 @@ final class DeliveryFailures {
   /** The failures to pass to the {@code @Undeliverable} methods, by label. The ledger has only their text. */
   private final Map<String, Throwable> causes = new LinkedHashMap<>();
 
+  private volatile boolean stalledTermination;
+
   DeliveryFailures(LiveChild child, ChildHost host, boolean inheritsAttempts) {
     this.child = child;
     this.host = host;
@@ -35,6 +37,9 @@ final class DeliveryFailures {
 
   /** The progress of a message after an attempt that began at the given time; empty if the message was applied nevertheless. */
   Optional<Attempts> ofAttempt(PendingMessage message, Throwable cause, long begun) {
+    if (child.isTerminating() && DeliveryRules.maySignalDeadlock(cause)) {
+      stalledTermination = true;
+    }
     Attempts before = message.attempts();
     if (cause instanceof OutcomeUnknownException) {
       before = before.with(Status.IN_DOUBT);
@@ -49,6 +54,11 @@ final class DeliveryFailures {
       }
     }
     return Optional.of(of(message.with(before), cause));
+  }
+
+  /** Whether a message of the terminating child has failed in a way that a deadlock would cause. */
+  boolean hasStalledTermination() {
+    return stalledTermination;
   }
 
   /** The progress of any delivery after a failure. */

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   private final CommittingInstance committing;
   private final ActivationEnd end;
+  private final EntityLife life;
 
   private final ActivationResources resources = new ActivationResources();
   private final long createdNanos = System.nanoTime();
@@ -66,6 +69,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
         .map(rules -> new StateKeeper(committing, rules, host.stateCodec(), plan.state()))
         .orElse(null);
     this.end = new ActivationEnd(this, host, timers, calls);
+    this.life = new EntityLife(this);
   }
 
   @Override
@@ -171,6 +175,26 @@ public final class LiveChild implements ChildContext, Callee, Movable {
         && ledger().terminate();
   }
 
+  /** Whether a call or its stage is in progress that does not wait for this thread, which may however be the one to complete it. */
+  public boolean hasCallOnOtherThread() {
+    return calls.isBusyFor(0) && !host.chains().current().contains(plan.name());
+  }
+
+  /** As {@link #terminateWithCommit}, for code that {@linkplain #hasCallOnOtherThread continues a call} on another thread. */
+  public boolean terminateWithPendingCall() {
+    return ledger().terminate();
+  }
+
+  /** Runs code for which the child waits, so that no operation in it waits for the child. */
+  public <T extends @Nullable Object> T runAwaited(Callable<T> code) throws Exception {
+    CallChains.Link before = host.chains().enter(host.chains().current(), plan.name());
+    try {
+      return code.call();
+    } finally {
+      host.chains().leave(before);
+    }
+  }
+
   /** Whether it has terminated itself, and waits for its commit or its outbox. */
   boolean isTerminating() {
     return NodeDeliveries.ledgerOf(this).terminating();
@@ -200,6 +224,10 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   /** Whether it can be called. */
   boolean isRunning() {
     return end.isRunning();
+  }
+
+  public EntityLife life() {
+    return life;
   }
 
   public ActivationResources resources() {
@@ -360,14 +388,22 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   /** Whether it is running and has reached the idle limit of its bean. */
   public boolean isIdleTimeoutReached() {
+    return untilIdleTimeout().filter(left -> left.isNegative() || left.isZero()).isPresent();
+  }
+
+  /** The time until it is passivated or ends if it stays idle; empty if it is not idle, or has no limit. */
+  Optional<Duration> untilIdleTimeout() {
     OptionalLong since = idleSince();
-    return since.isPresent()
-        && plan.bean()
-            .policy()
-            .onDemand()
-            .flatMap(OnDemand::idleTimeout)
-            .filter(limit -> host.timerClock().nanoTime() - since.getAsLong() >= limit.toNanos())
-            .isPresent();
+    if (since.isEmpty()) {
+      return Optional.empty();
+    }
+    long idle = host.timerClock().nanoTime() - since.getAsLong();
+    Optional<Duration> limit = plan.bean()
+        .policy()
+        .onDemand()
+        .flatMap(OnDemand::idleTimeout)
+        .map(timeout -> timeout.minusNanos(idle));
+    return Stream.concat(limit.stream(), life.untilEnd(idle).stream()).min(Duration::compareTo);
   }
 
   /** When it was last used, by {@link TimerClock#nanoTime}; empty if it is busy, holds a resource or does not run. */

@@ -6,6 +6,8 @@ public enum Refusal {
   /** No child of that name runs on this node at the moment. */
   NOT_HERE,
 
+  /** The entity has not been created, and this call does not create it. */
+  NO_SUCH_CHILD,
   /** The node may not run children at the moment. */
   NO_LEASE,
 

@@ -1,10 +1,8 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.bean.OnDemand;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Lets a test step through the timers, cron ticks and idle limits of a node's active children. Thread-safe. */
@@ -20,21 +18,9 @@ public record TimerControl(ChildHost host) {
     for (LiveChild child : host.all()) {
       Stream<Duration> own = child.calls().isBusy() || child.heldEvents().isReleasing()
           ? Stream.of(Duration.ZERO)
-          : Stream.concat(child.timers().remainingTimes(), untilIdleTimeout(child).stream());
+          : Stream.concat(child.timers().remainingTimes(), child.untilIdleTimeout().stream());
       own.min(Comparator.naturalOrder())
           .ifPresent(wait -> waits.put(child.plan().name(), wait));
     }
-  }
-
-  private Optional<Duration> untilIdleTimeout(LiveChild child) {
-    long now = host.timerClock().nanoTime();
-    return child
-        .bean()
-        .policy()
-        .onDemand()
-        .flatMap(OnDemand::idleTimeout)
-        .flatMap(limit -> child.idleSince().stream()
-            .mapToObj(since -> limit.minusNanos(now - since))
-            .findAny());
   }
 }

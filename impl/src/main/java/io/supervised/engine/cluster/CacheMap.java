@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.NotExecutedException;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.cluster.patch.RemoteReader;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
 import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
 import org.infinispan.CacheStream;
+import org.infinispan.commons.CacheException;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.context.Flag;
@@ -134,15 +136,32 @@ public final class CacheMap implements ReplicatedMap {
 
   @Override
   public byte @Nullable [] get(String key) {
-    return replicated ? cache.get(key) : remote.read(() -> cache.getAsync(key));
+    try {
+      return replicated ? cache.get(key) : remote.read(() -> cache.getAsync(key));
+    } catch (CacheException failed) {
+      throw unreadable(failed);
+    }
+  }
+
+  /** Queries pass the failure of a read on to the application, which must not need to know Infinispan. */
+  private static NotExecutedException unreadable(CacheException failed) {
+    return ClusterLog.LOG.gridUnreadable(String.valueOf(failed.getMessage()), failed);
+  }
+
+  private static void reading(Runnable read) {
+    try {
+      read.run();
+    } catch (CacheException failed) {
+      throw unreadable(failed);
+    }
   }
 
   @Override
   public void forEach(BiConsumer<String, byte[]> action) {
     if (replicated) {
-      cache.forEach(action);
+      reading(() -> cache.forEach(action));
     } else {
-      read(fromOwners().cacheEntrySet().stream(), action);
+      reading(() -> read(fromOwners().cacheEntrySet().stream(), action));
     }
   }
 
@@ -177,7 +196,7 @@ public final class CacheMap implements ReplicatedMap {
   /** A stopping cache discards its entries, and a partial snapshot must not replace a journal. */
   private void checkRunning() {
     if (!cache.getStatus().allowInvocations()) {
-      throw new IllegalStateException("the data grid stopped while it was being read");
+      throw unreadable(new CacheException("the cache has stopped"));
     }
   }
 
@@ -291,7 +310,8 @@ public final class CacheMap implements ReplicatedMap {
 
   private static void readSegment(
       AdvancedCache<String, byte[]> source, int segment, BiConsumer<String, byte[]> action) {
-    read(source.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment)), action);
+    reading(() -> read(
+        source.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment)), action));
   }
 
   private LocalizedCacheTopology topology() {

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.NotExecutedException;
 import io.supervised.StartupException;
 import io.supervised.engine.base.text.DurationText;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -164,4 +165,10 @@ public interface ClusterLog extends BasicLogger {
           "This node has replaced %d connections to other nodes so far, because the delivery of a message blocked their threads."
               + " No message is lost, but calls are delayed. If the number keeps rising, check the load and the pauses of this node")
   void connectionsReplaced(long count);
+
+  @Message(
+      id = 7503,
+      value =
+          "This node cannot read the data grid: %s. It may be shutting down, or cut off from other nodes. Retry later, or on another node")
+  NotExecutedException gridUnreadable(String reason, @Cause Throwable cause);
 }

@@ -33,12 +33,14 @@ public final class WriteRule {
         && hasReachedAll(state, before, after); // against writes that a member lacks
   }
 
+  /** Whether this node has every acknowledged write, and no further one can be acknowledged without it. */
+  public static boolean hasAcknowledgedWrites(State state) {
+    return state.status() == State.MemberStatus.MEMBER && state.isLeasedFor(0) && state.isInSync();
+  }
+
   /** Whether a {@link ReplicaRound} in this view includes every node that may know the current table, or may acknowledge a write. */
   public static boolean mayRecordReplicas(State state, GridView view) {
-    return state.status() == State.MemberStatus.MEMBER
-        && state.isLeasedFor(0)
-        && state.isInSync()
-        && hasReachedAll(state, view, view);
+    return hasAcknowledgedWrites(state) && hasReachedAll(state, view, view);
   }
 
   private static boolean hasReachedAll(State state, GridView before, GridView after) {

@@ -22,6 +22,7 @@ import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
 import java.time.Instant;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -62,6 +63,11 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   @Override
   public CompletionStage<Boolean> terminate(LiveChild child) {
     return node.segments.reports().terminate(child);
+  }
+
+  @Override
+  public CompletionStage<OptionalLong> use(LiveChild child) {
+    return node.segments.reports().use(child);
   }
 
   @Override

@@ -76,7 +76,13 @@ public record ChildEntry(
   public boolean isPurgeable() {
     return desired instanceof DesiredState.Ended ended
         && ended.temporary()
-        && history.equals(SupervisionHistory.NONE);
+        && history.isDispensable();
+  }
+
+  /** Whether an operation has terminated the child of this tombstone, or an earlier child of the name. */
+  public boolean wasTerminatedBy(UUID operation) {
+    return (desired instanceof DesiredState.Ended ended && ended.operation().equals(operation))
+        || history.terminations().contains(operation);
   }
 
   public boolean isPassivated() {

@@ -32,6 +32,10 @@ public final class EntryCodec {
   private static final int GROUPS = 4;
   private static final int SAVED_STATE = 5;
   private static final int MOVED = 6;
+
+  /** Precedes the desired state, with the fields of {@link SupervisionHistory#LEVEL}. A passivated child has no room for them at its end. */
+  private static final int EXTENDED = 7;
+
   private static final int VERSION_HEX_LENGTH = 4 * 16 + 32;
 
   private EntryCodec() {}
@@ -42,6 +46,10 @@ public final class EntryCodec {
     out.writeByte(FORMAT);
     write(entry.decided(), out);
     write(entry.written(), out);
+    if (entry.history().isExtended()) {
+      out.writeByte(EXTENDED);
+      writeExtension(entry.history(), out);
+    }
     write(entry.desired(), out);
     out.writeBoolean(entry.report() != null);
     if (entry.report() != null) {
@@ -85,9 +93,13 @@ public final class EntryCodec {
       }
       Version decided = version(in);
       Version written = version(in);
-      DesiredState desired = desired(in);
+      int kind = in.readUnsignedByte();
+      boolean extended = kind == EXTENDED;
+      long usedUntil = extended ? in.readLong() : SupervisionHistory.UNTRACKED;
+      RecentTerminations terminations = extended ? terminations(in) : RecentTerminations.NONE;
+      DesiredState desired = desired(extended ? in.readUnsignedByte() : kind, in);
       ChildInfo report = in.readBoolean() ? report(RegistryKey.name(key), in) : null;
-      SupervisionHistory history = history(in);
+      SupervisionHistory history = history(in).extended(terminations, usedUntil);
       // says that a tombstone is temporary, or that a child has a state
       boolean flag =
           !(desired instanceof DesiredState.SavedState) && in.remaining() > 0 && in.readBoolean();
@@ -221,8 +233,22 @@ public final class EntryCodec {
     }
   }
 
-  private static DesiredState desired(WireInput in) throws IOException {
-    int kind = in.readUnsignedByte();
+  private static void writeExtension(SupervisionHistory history, WireOutput out) {
+    out.writeLong(history.usedUntil());
+    out.writeShort(history.terminations().all().size());
+    for (RecentTerminations.Termination termination : history.terminations().all()) {
+      out.writeUuid(termination.operation());
+      out.writeLong(termination.until());
+    }
+  }
+
+  private static RecentTerminations terminations(WireInput in) throws IOException {
+    return new RecentTerminations(in.readList(
+        in.readUnsignedShort(),
+        () -> new RecentTerminations.Termination(in.readUuid(), in.readLong())));
+  }
+
+  private static DesiredState desired(int kind, WireInput in) throws IOException {
     return switch (kind) {
       case DECLARED -> new DesiredState.AsDeclared();
       case STARTED -> new DesiredState.Started(in.readUuid(), StoredSpec.read(in));

@@ -8,6 +8,7 @@ import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.Presence;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
@@ -60,6 +61,9 @@ final class Activation {
 
   /** The operation that started the child; a state of another start operation is not this child's. */
   private UUID startId = DesiredState.NO_OPERATION;
+
+  /** The last start operation whose entity was seen to exist. */
+  private @Nullable UUID created;
 
   private Instant startTime = Instant.EPOCH;
   private boolean outdated;
@@ -125,6 +129,27 @@ final class Activation {
     return phase == Phase.ACTIVE ? Optional.ofNullable(token).map(record::event) : Optional.empty();
   }
 
+  /** As {@link ChildController#presence}. Only a child that another activation has left running must wait for its record. */
+  Presence presence() {
+    Optional<Presence> known = isRunning() && !isOfAnotherStart()
+        ? context.children().presence(name, requireNonNull(token))
+        : Optional.empty();
+    boolean isCreated =
+        !StartCause.isExplicitCreation(decision.startId()) || decision.startId().equals(created);
+    Presence presence = known.orElse(isCreated ? Presence.PRESENT : Presence.UNKNOWN);
+    if (presence == Presence.PRESENT) {
+      created = decision.startId();
+    }
+    if (presence != Presence.UNKNOWN) {
+      return presence;
+    }
+    return switch (cause) {
+      case WAKE -> Presence.PRESENT;
+      case FIRST_CALL -> Presence.UNCREATED;
+      case OTHER -> Presence.UNKNOWN;
+    };
+  }
+
   /** The token of the last activation, or of the next one if there was none. */
   Token lastToken() {
     ChildInfo report = decision.entry().report();
@@ -168,7 +193,14 @@ final class Activation {
     context
         .children()
         .start(new StartRequest(
-            name, index, record.spec(), next, startId, record.ticks(), record.hasState()));
+            name,
+            index,
+            record.spec(),
+            next,
+            startId,
+            record.ticks(),
+            record.hasState(),
+            record.usedUntil()));
   }
 
   void started(Token activation) {

@@ -4,18 +4,22 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.Token;
+import io.supervised.engine.child.Presence;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +107,11 @@ final class ChildController {
     return !isWanted() && activation.isIdle() && !decision.isAwaited() && !decision.isMoving();
   }
 
+  /** Whether all members know of the current decision. */
+  boolean isReplicated() {
+    return decision.isReplicated();
+  }
+
   /** Whether the child was given up, alone or with its group. */
   boolean isGivenUp() {
     return record.isGivenUp() || group.isGivenUp();
@@ -151,7 +160,7 @@ final class ChildController {
 
   /** Starts the child for a user. */
   CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
-    record.resetForNewStart(spec);
+    record.resetForNewStart(spec, entry());
     activation.setStartCause(StartCause.of(operation));
     return run(operation, spec, Reply.of(Kind.DONE));
   }
@@ -174,6 +183,7 @@ final class ChildController {
   private CompletionStage<Reply> run(UUID operation, StoredSpec spec, Reply reply) {
     fresh = true;
     activation.markOutdated();
+    record.beginUsePeriod();
     ChildState first = context.node().canRunHere(spec) ? ChildState.STARTING : ChildState.MOVING;
     decision.make(
         new DesiredState.Started(operation, spec), record.report(first, activation.nextToken()));
@@ -190,6 +200,37 @@ final class ChildController {
     fresh = false;
     decision.end(operation);
     return replyWhenReplicated(Reply.of(Kind.DONE), stopped);
+  }
+
+  /** As {@link io.supervised.engine.child.ActivationListener#use}. */
+  CompletionStage<OptionalLong> use() {
+    boolean isCovered = record.usedUntil() != SupervisionHistory.UNTRACKED
+        && record.usedUntil() >= context.node().expiryClock();
+    if (!isCovered) {
+      if (!record.beginUsePeriod()) {
+        return CompletableFuture.completedStage(record.endOfUsePeriod());
+      }
+      decision.make(decision.desired(), entry().report());
+    }
+    long until = record.usedUntil();
+    return decision
+        .whenReplicated()
+        .thenApply(known -> known ? OptionalLong.of(until) : OptionalLong.empty());
+  }
+
+  /** What is known about the existence of a child that should run. */
+  Presence presence() {
+    Presence presence = activation.presence();
+    // The activation does not know yet of a use that has just been recorded.
+    return presence == Presence.OVERDUE && record.usedUntil() >= context.node().expiryClock()
+        ? Presence.PRESENT
+        : presence;
+  }
+
+  /** Answers the repetition of a termination, which must not wait for a later child of the name to stop. */
+  CompletionStage<Reply> replyWhenTerminated(boolean stopped) {
+    return replyWhenReplicated(
+        Reply.of(Kind.DONE), stopped && (!isWanted() || activation.isEnding()));
   }
 
   /** Restarts the child for a user; if requested, replies only once the old instance has stopped. */

@@ -6,8 +6,10 @@ import io.supervised.Token;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.TickTime;
 import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.MoveHistory;
+import io.supervised.engine.registry.RecentTerminations;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.event.ChildEvent;
@@ -19,12 +21,18 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The data that the holder of a child keeps about it, replicates to other nodes and reports in events. Not thread-safe. */
 final class ChildRecord {
 
   private static final String RETURNED = "its work loop returned";
+
+  /** An entry covers the uses of an entity in advance for this fraction of its expiry time, so that reads rarely write. */
+  private static final int USE_PERIODS_PER_EXPIRY = 10;
+
+  private static final long MIN_USE_PERIOD_MILLIS = 1_000;
 
   private final String name;
   private final SegmentContext context;
@@ -33,6 +41,8 @@ final class ChildRecord {
   private StoredSpec spec;
   private Map<String, Instant> ticks = Map.of();
   private MoveHistory moveHistory = MoveHistory.NONE;
+  private RecentTerminations terminations = RecentTerminations.NONE;
+  private long usedUntil = SupervisionHistory.UNTRACKED;
 
   /** The reason for the last crash; empty if there was none. */
   private String reason = "";
@@ -53,6 +63,12 @@ final class ChildRecord {
     restarts.adopt(entry);
     ticks = entry.history().ticks();
     hasState = entry.history().hasState();
+    terminations = entry.history().terminations();
+    // A node that does not record the uses must not pass on an outdated time.
+    usedUntil =
+        context.node().bean(spec).filter(bean -> bean.expiry().isEmpty()).isPresent()
+            ? SupervisionHistory.UNTRACKED
+            : entry.history().usedUntil();
     group.adopt(entry.history().groupStatus());
     moveHistory = entry.history().moveHistory().after(moveHistory);
     reason = entry.report() == null ? reason : entry.report().reason().orElse("");
@@ -62,8 +78,9 @@ final class ChildRecord {
   }
 
   /** Resets the record for a user's new start; only what concerns other children or tokens is retained. */
-  void resetForNewStart(StoredSpec newSpec) {
+  void resetForNewStart(StoredSpec newSpec, ChildEntry replaced) {
     wake(newSpec);
+    terminations = context.terminationsAfter(replaced);
     ticks = Map.of();
     hasState = false;
   }
@@ -71,6 +88,7 @@ final class ChildRecord {
   /** Resets the record of a passivated child, but retains its cron ticks. */
   void wake(StoredSpec newSpec) {
     spec = newSpec;
+    terminations = terminations.at(context.node().now().toEpochMilli());
     givenUp = false;
     restarts.reset();
     reason = "";
@@ -118,6 +136,27 @@ final class ChildRecord {
     hasState = true;
   }
 
+  /** As in the {@link SupervisionHistory}. */
+  long usedUntil() {
+    return usedUntil;
+  }
+
+  /** The end of the period that a use at this moment begins; empty unless the child is an entity that expires. */
+  OptionalLong endOfUsePeriod() {
+    return context.node().bean(spec).flatMap(SupervisedBean::expiry).stream()
+        .mapToLong(expiry -> context.node().expiryClock()
+            + Math.max(MIN_USE_PERIOD_MILLIS, expiry.toMillis() / USE_PERIODS_PER_EXPIRY))
+        .findAny();
+  }
+
+  /** Covers the uses of the next period; false if the entry has no place for that. */
+  boolean beginUsePeriod() {
+    usedUntil = context.node().formats().allows(SupervisionHistory.LEVEL)
+        ? endOfUsePeriod().orElse(SupervisionHistory.UNTRACKED)
+        : SupervisionHistory.UNTRACKED;
+    return usedUntil != SupervisionHistory.UNTRACKED;
+  }
+
   /** The history of the child's moves. */
   MoveHistory moveHistory() {
     return moveHistory;
@@ -156,7 +195,7 @@ final class ChildRecord {
   /** The history that the next holder needs. */
   SupervisionHistory history() {
     return new SupervisionHistory(
-        restarts.recent(), ticks, group.status(), moveHistory, hasState());
+        restarts.recent(), ticks, group.status(), moveHistory, hasState(), terminations, usedUntil);
   }
 
   /** The description of an activation in events. */

@@ -4,11 +4,13 @@ import io.supervised.engine.registry.ChildEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -90,22 +92,26 @@ public final class EvictedNames {
   <T> CompletionStage<T> resolving(
       String name,
       Consumer<ChildEntry> found,
-      T unavailable,
+      Function<Throwable, T> unavailable,
       Supplier<CompletionStage<T>> operation) {
     pins.merge(name, 1, Integer::sum);
     cached.replace(name, true);
-    return (isUnresolved(name) ? lookUp(name, found) : CompletableFuture.completedFuture(true))
-        .thenCompose(
-            resolved -> resolved ? operation.get() : CompletableFuture.completedFuture(unavailable))
-        .whenComplete((result, failure) ->
+    return (isUnresolved(name)
+            ? lookUp(name, found)
+            : CompletableFuture.completedFuture(Optional.<Throwable>empty()))
+        .thenCompose(failure -> failure.isEmpty()
+            ? operation.get()
+            : CompletableFuture.completedFuture(unavailable.apply(failure.get())))
+        .whenComplete((result, thrown) ->
             pins.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1));
   }
 
-  private CompletionStage<Boolean> lookUp(String name, Consumer<ChildEntry> found) {
+  /** Completes with the failure of the lookup, if any. */
+  private CompletionStage<Optional<Throwable>> lookUp(String name, Consumer<ChildEntry> found) {
     return context.storage().lookUp(name).handle((entry, failure) -> {
       if (failure != null) {
         SegmentLog.LOG.debugf(failure, "entry of '%s' not read", name);
-        return false;
+        return Optional.of(failure);
       }
       if (isUnresolved(name)) { // otherwise the segment knows something newer
         entry.ifPresent(found);
@@ -116,7 +122,7 @@ public final class EvictedNames {
           estimate--;
         }
       }
-      return true;
+      return Optional.empty();
     });
   }
 

@@ -12,10 +12,12 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -49,6 +51,9 @@ final class KnownNames {
    * concurrent reader that missed the controller.
    */
   private final Map<String, ChildEntry> inactive = new ConcurrentHashMap<>();
+
+  /** The names whose tombstones this holder has written without learning that all members have them. */
+  private final Set<String> unconfirmed = new HashSet<>();
 
   private final EvictedNames evicted;
 
@@ -88,6 +93,15 @@ final class KnownNames {
   ChildEntry entry(String name) {
     ChildController child = children.get(name); // first: a finished child moves to inactive
     return child == null ? inactive.get(name) : child.entry();
+  }
+
+  /** Whether all members have the tombstone of a name, which this holder knows only if it has written it. */
+  boolean hasReplicatedTombstone(String name) {
+    ChildEntry entry = inactive.get(name);
+    return entry != null
+        && !children.containsKey(name)
+        && !unconfirmed.contains(name)
+        && grant.owns(entry.written().grant());
   }
 
   /** Includes the children that are still stopping, which are no longer wanted either. */
@@ -144,6 +158,7 @@ final class KnownNames {
   void forget(List<String> names) {
     names.forEach(evicted::purged);
     names.forEach(inactive::remove);
+    names.forEach(unconfirmed::remove);
   }
 
   /** Adds the children that beans declare, unless their names already have an entry. */
@@ -245,6 +260,11 @@ final class KnownNames {
       starts = Math.max(starts, child.activation().starts());
       inactive.put(child.name(), child.entry()); // first, so that a concurrent reader finds it
       children.remove(child.name());
+      if (child.isReplicated() || child.entry().isPassivated()) {
+        unconfirmed.remove(child.name());
+      } else {
+        unconfirmed.add(child.name());
+      }
       evicted.onInactive(child.name(), child.entry());
     }
   }

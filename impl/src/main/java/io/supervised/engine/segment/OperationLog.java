@@ -313,4 +313,23 @@ public interface OperationLog extends BasicLogger {
           + " later with fewer concurrent operations; supervised.mailbox.capacity sets the queue"
           + " size")
   OverloadedException commandOverloaded(String what);
+
+  @Message(
+      id = 7500,
+      value =
+          "The lookup of child '%s' was not answered: the caller was interrupted, or no node could tell within %s whether the child exists. It is safe to retry")
+  NotExecutedException lookupUnanswered(
+      String child, @FormatWith(DurationText.class) Duration deadline, @Cause Throwable cause);
+
+  @Message(
+      id = 7501,
+      value =
+          "The termination of child '%s' may have taken effect: its confirmation was lost, and the name has been terminated and started too often to tell. Check whether the present child is the one to terminate")
+  OutcomeUnknownException terminationForgotten(String child);
+
+  @Message(
+      id = 7502,
+      value =
+          "The entities of type '%s' cannot be looked up, because this node is joining or leaving the cluster, or has no lease, and its view may be outdated. Retry later, or on another node")
+  NotExecutedException replicaNotCurrent(String type);
 }

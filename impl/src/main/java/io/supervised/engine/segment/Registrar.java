@@ -20,6 +20,9 @@ import java.util.concurrent.CompletionStage;
 @ByReference // arguments and results are never modified
 public interface Registrar {
 
+  /** The format level of {@link #find} and {@link #terminateAgain}. */
+  int LOOKUP_LEVEL = 4;
+
   /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);
 
@@ -29,6 +32,18 @@ public interface Registrar {
    * @param stopped whether the reply waits until the child has stopped; must be false if the child waits for the reply
    */
   CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped);
+
+  /**
+   * As {@link #terminate}, for an operation that may have taken effect already. The reply is a conflict if the name has had so many children since
+   * that the holder cannot tell.
+   */
+  CompletionStage<Reply> terminateAgain(String child, UUID operation, boolean stopped);
+
+  /**
+   * Replies whether a child exists, active or passivated, once all members know of its start or termination. The detail of a present child is the
+   * name of its bean. The reply is a conflict, with the reason, if the child's entry cannot be read.
+   */
+  CompletionStage<Reply> find(String child);
 
   /**
    * Stops a child and starts it again. Only the current holder remembers the operation: if it is repeated at the next

@@ -116,7 +116,7 @@ final class ReplicatedDecision {
         new DesiredState.Passivated(
             startId,
             record.spec(),
-            work.isNone() ? context.node().expiry(name, record.spec()) : work),
+            work.isNone() ? context.node().expiry(name, record.spec(), record.usedUntil()) : work),
         null,
         record.history().passivated());
   }

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
+import io.supervised.engine.child.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,6 +37,11 @@ public interface SegmentChildren {
    */
   default CompletionStage<Optional<String>> whyUnsaved(String child) {
     return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** What an activation that has not ended knows about its entity; empty if there is none. */
+  default Optional<Presence> presence(String child, Token token) {
+    return Optional.empty();
   }
 
   /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */

@@ -1,7 +1,10 @@
 package io.supervised.engine.segment;
 
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RecentTerminations;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.SupervisionHistory;
 
 /** The services that a {@link SegmentSupervisor} needs from the rest of the node. */
 public record SegmentContext(
@@ -18,5 +21,17 @@ public record SegmentContext(
             .map(known -> known.spec().constrained(stored.constraint()))
             .orElse(stored)
         : stored;
+  }
+
+  /** The terminations that a new child must remember when it replaces an entry, for as long as their tombstones would have been retained. */
+  RecentTerminations terminationsAfter(ChildEntry replaced) {
+    long now = node.now().toEpochMilli();
+    RecentTerminations earlier = replaced.history().terminations().at(now);
+    return replaced.desired() instanceof DesiredState.Ended ended
+            && !ended.operation().equals(DesiredState.NO_OPERATION)
+            && node.formats().allows(SupervisionHistory.LEVEL)
+        ? earlier.with(new RecentTerminations.Termination(
+            ended.operation(), now + node.tombstoneRetention().toMillis()))
+        : earlier;
   }
 }

@@ -1,11 +1,13 @@
 package io.supervised.engine.segment;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +20,11 @@ public interface SegmentEnvironment {
 
   /** The backoff for restarts. */
   Backoff backoff();
+
+  /** The formats that all members can read. */
+  default FormatGate formats() {
+    return () -> FormatGate.CURRENT;
+  }
 
   /** A random number from 0 to 1. */
   double random();
@@ -53,9 +60,23 @@ public interface SegmentEnvironment {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
-  /** The expiry of a child that is being passivated without pending deliveries; none unless it is an entity that expires. */
-  default PendingWork expiry(String child, StoredSpec spec) {
+  /**
+   * The expiry of a child that is being passivated without pending deliveries; none unless it is an entity that expires.
+   *
+   * @param usedUntil as in its {@link SupervisionHistory}
+   */
+  default PendingWork expiry(String child, StoredSpec spec, long usedUntil) {
     return PendingWork.NONE;
+  }
+
+  /** Whether a passivated entity is due for deletion. */
+  default boolean hasExpired(ChildEntry passivated) {
+    return false;
+  }
+
+  /** The time by which entities expire, in epoch milliseconds. A test can advance it. */
+  default long expiryClock() {
+    return now().toEpochMilli();
   }
 
   /** Whether a child with this specification may run on this node at all. */

@@ -3,12 +3,14 @@ package io.supervised.engine.segment;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Token;
+import io.supervised.engine.child.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +40,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     ChildController present = segment.controller(child);
     if (running(child, activation) != null) {
       return segment
-          .decide(child, name -> name.terminate(UUID.randomUUID(), false))
+          .decide(child, name -> name.terminate(DesiredState.NO_OPERATION, false))
           .thenApply(reply -> reply.kind() == Kind.DONE);
     }
     return present == null || present.isWanted() || !segment.mayDecide()
@@ -70,6 +72,30 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     return segment.decide(child, name -> name.terminate(DesiredState.NO_OPERATION, true));
   }
 
+  /** As {@link io.supervised.engine.child.ActivationListener#use}. */
+  public CompletionStage<OptionalLong> use(String child, Token activation) {
+    expireIfOverdue(child);
+    ChildController present = running(child, activation);
+    return present == null ? CompletableFuture.completedStage(OptionalLong.empty()) : present.use();
+  }
+
+  /** Whether a passivated entity is due for deletion. */
+  public boolean hasExpired(ChildEntry passivated) {
+    return segment.context().node().hasExpired(passivated);
+  }
+
+  /** Deletes an entity whose time has passed, so that no answer depends on how far the periodic check has come. The name must be loaded. */
+  void expireIfOverdue(String child) {
+    ChildEntry known = segment.known(child);
+    ChildController present = segment.controller(child);
+    boolean overdue =
+        (present != null && present.isWanted() && present.presence() == Presence.OVERDUE)
+            || (known != null && hasExpired(known));
+    if (overdue && segment.mayDecide()) {
+      var unused = terminate(child); // a later reply about the name waits for all members
+    }
+  }
+
   /** Terminates a passivated child unless it has been activated since. */
   public CompletionStage<Reply> expire(String child, ChildEntry passivated) {
     return segment.resolving(
@@ -82,6 +108,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
 
   /** Activates a child if it is passivated; replies once all members know. */
   public CompletionStage<Reply> wake(String child) {
+    expireIfOverdue(child);
     return wake(child, Reply.of(Kind.DONE));
   }
 

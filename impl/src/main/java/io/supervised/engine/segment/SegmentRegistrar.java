@@ -1,5 +1,9 @@
 package io.supervised.engine.segment;
 
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.StateUnavailableException;
+import io.supervised.engine.child.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -36,7 +40,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   private CompletionStage<Reply> withResolved(
       String name, Supplier<CompletionStage<Reply>> operation) {
-    return segment.resolving(name, Reply.of(Kind.UNSETTLED), operation);
+    return segment.resolving(name, Reply.of(Kind.UNSETTLED), () -> {
+      passivation().expireIfOverdue(name);
+      return operation.get();
+    });
   }
 
   /** Runs an operation once the name is loaded, if this node may still decide then. */
@@ -101,11 +108,32 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return ifOpen(child, () -> terminateNow(child, operation, stopped));
   }
 
-  private CompletionStage<Reply> terminateNow(String child, UUID operation, boolean stopped) {
+  @Override
+  public CompletionStage<Reply> terminateAgain(String child, UUID operation, boolean stopped) {
+    return ifOpen(child, () -> {
+      ChildEntry known = segment.known(child);
+      return known != null
+              && known.history().terminations().isFull()
+              && !known.wasTerminatedBy(operation)
+          ? Reply.of(Kind.CONFLICT).now()
+          : terminateNow(child, operation, stopped);
+    });
+  }
 
+  private CompletionStage<Reply> terminateNow(String child, UUID operation, boolean stopped) {
+    ChildEntry entry = segment.known(child);
+    if (entry != null && entry.wasTerminatedBy(operation)) {
+      return segment.decide(child, name -> name.replyWhenTerminated(stopped));
+    }
     ChildController present = segment.controller(child);
     if (present != null && present.isWanted()) {
-      return segment.decide(child, name -> name.terminate(operation, stopped));
+      Presence presence = present.presence();
+      if (presence == Presence.UNKNOWN && present.activation().isRunning()) {
+        return Reply.unsettled(); // only its record tells what the reply is
+      }
+      return presence == Presence.UNCREATED
+          ? Reply.of(Kind.ABSENT).now()
+          : segment.decide(child, name -> name.terminate(operation, stopped));
     }
     DesiredState known = known(child);
     if (known == null) {
@@ -115,10 +143,41 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     } else if (isPassivated(child)) {
       return segment.decide(child, name -> name.terminate(operation, stopped));
     }
-    boolean mine =
-        known instanceof DesiredState.Ended ended && ended.operation().equals(operation);
-    Reply reply = Reply.of(mine ? Kind.DONE : Kind.ABSENT);
-    return segment.decide(child, name -> name.replyWhenReplicated(reply, stopped));
+    return segment.decide(child, name -> name.replyWhenReplicated(Reply.of(Kind.ABSENT), stopped));
+  }
+
+  @Override
+  public CompletionStage<Reply> find(String child) {
+    return segment.resolvingOr(
+        child,
+        failure -> failure instanceof StateUnavailableException
+            ? new Reply(Kind.CONFLICT, String.valueOf(failure.getMessage()))
+            : Reply.of(Kind.UNSETTLED),
+        () -> segment.mayDecide() ? findNow(child) : Reply.unsettled());
+  }
+
+  private CompletionStage<Reply> findNow(String child) {
+    passivation().expireIfOverdue(child);
+    ChildEntry known = segment.known(child);
+    if (known == null) {
+      return Reply.of(Kind.ABSENT).now();
+    } else if (isElsewhere(child)) {
+      return elsewhere(child);
+    }
+    Reply present =
+        new Reply(Kind.PRESENT, known.storedSpec().map(StoredSpec::bean).orElse(""));
+    if (known.isPassivated()) {
+      return present.now(); // it exists whether or not the members know of the passivation
+    } else if (known.shouldRun()) {
+      return switch (requireNonNull(segment.controller(child)).presence()) {
+        case PRESENT -> segment.replyWhenReplicated(child, present);
+        case UNCREATED, ENDED -> Reply.of(Kind.ABSENT).now();
+        case OVERDUE, UNKNOWN -> Reply.unsettled();
+      };
+    }
+    return segment.isKnownToHaveEnded(child)
+        ? Reply.of(Kind.ABSENT).now()
+        : segment.replyWhenReplicated(child, Reply.of(Kind.ABSENT));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.MoveHistory;
+import io.supervised.engine.registry.RecentTerminations;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.SupervisionHistory;
@@ -75,7 +76,10 @@ record SegmentRestore(SegmentSupervisor segment) {
         List.of(),
         child.readEntry().history().ticks(),
         before.groupStatus(),
-        moveHistory(order, before.moveHistory(), now));
+        moveHistory(order, before.moveHistory(), now),
+        false,
+        known == null ? RecentTerminations.NONE : segment.context().terminationsAfter(known),
+        SupervisionHistory.UNTRACKED);
     return segment.importEntry(
         child.name(), new ChildEntry(inactive(child), now, now, null, history));
   }
@@ -85,7 +89,10 @@ record SegmentRestore(SegmentSupervisor segment) {
     if (desired instanceof DesiredState.Passivated passivated) {
       // No delivery is due before all are loaded, and the idle time of an entity starts again.
       PendingWork work = child.work().isNone()
-          ? segment.context().node().expiry(child.name(), passivated.spec())
+          ? segment
+              .context()
+              .node()
+              .expiry(child.name(), passivated.spec(), SupervisionHistory.UNTRACKED)
           : PendingWork.NONE;
       return new DesiredState.Passivated(passivated.startId(), passivated.spec(), work);
     } else if (!child.wasActive()) {

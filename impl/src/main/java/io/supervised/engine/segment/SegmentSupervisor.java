@@ -98,6 +98,12 @@ public final class SegmentSupervisor {
   /** Runs an operation once a name is loaded, and keeps it loaded until the operation ends. Answers {@code unavailable} if the lookup fails. */
   public <T> CompletionStage<T> resolving(
       String name, T unavailable, Supplier<CompletionStage<T>> operation) {
+    return resolvingOr(name, failure -> unavailable, operation);
+  }
+
+  /** As {@link #resolving}, with an answer that depends on why the lookup has failed. */
+  <T> CompletionStage<T> resolvingOr(
+      String name, Function<Throwable, T> unavailable, Supplier<CompletionStage<T>> operation) {
     Consumer<ChildEntry> adopt = entry -> {
       names.learn(name, entry);
       reconcile(name);
@@ -403,6 +409,11 @@ public final class SegmentSupervisor {
   /** The entry of a name; null if there is none, or it is {@linkplain #resolving not loaded}. For any thread. */
   public @Nullable ChildEntry known(String name) {
     return names.entry(name);
+  }
+
+  /** Whether all members are known to have the tombstone of a name. */
+  boolean isKnownToHaveEnded(String name) {
+    return names.hasReplicatedTombstone(name);
   }
 
   /** Makes a decision about a name, then reconciles its child. */

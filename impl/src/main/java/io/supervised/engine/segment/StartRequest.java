@@ -13,6 +13,7 @@ import java.util.UUID;
  * @param startId operation by which it was started, zero if its bean declares it
  * @param ticks the time of the last cron tick that has run, by method
  * @param hasState whether the store is known to have a state of the child
+ * @param usedUntil as in the history of its entry
  */
 public record StartRequest(
     String child,
@@ -21,4 +22,5 @@ public record StartRequest(
     Token token,
     UUID startId,
     Map<String, Instant> ticks,
-    boolean hasState) {}
+    boolean hasState,
+    long usedUntil) {}

@@ -36,6 +36,7 @@ class IncomingCallTest {
             "child",
             here -> new Caller(here, Optional.empty()),
             () -> true,
+            () -> true,
             null),
         new Failing(),
         new CallChains(),

@@ -119,7 +119,18 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
         "lab-", this::thread, serverExecutor, ChildFixture.class.getClassLoader(), timer);
     host = new ChildHost(MAILBOX, threads, permitted::get, this, clock, codec(bean.type()));
     host.setRollout(() -> FormatGate.CURRENT);
-    plan = new ChildPlan("child", "", 3, bean, 0, () -> List.of("EUR"), STOP_TIMEOUT, this, ticks);
+    plan = new ChildPlan(
+        "child",
+        "",
+        3,
+        bean,
+        0,
+        () -> List.of("EUR"),
+        STOP_TIMEOUT,
+        this,
+        ticks,
+        false,
+        Long.MAX_VALUE);
   }
 
   /** The codec for the states of a bean's children, limited to 10,000 bytes. */

@@ -101,7 +101,8 @@ class ChildHostInterleavingsTest {
     }
 
     private static ChildPlan plan(Duration stopTimeout) {
-      return new ChildPlan("child", "", 0, BEAN, 0, List::of, stopTimeout, null, Map.of());
+      return new ChildPlan(
+          "child", "", 0, BEAN, 0, List::of, stopTimeout, null, Map.of(), false, Long.MAX_VALUE);
     }
 
     private static Token token(long grant) {

@@ -54,6 +54,10 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   boolean slowToStop;
   boolean shuttingDown;
   boolean slowToCompare;
+
+  /** Whether the expiry time of all passivated children has passed. */
+  boolean overdue;
+
   Instant now = Instant.EPOCH.plusSeconds(1_000);
   final RecordingSegmentEvents recorded = new RecordingSegmentEvents();
   /** The cron ticks of the child that was started last. */
@@ -191,6 +195,15 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   AsyncReply terminate(String child, long operation) {
     return new AsyncReply(
         registrar().terminate(child, new UUID(0, operation), true).toCompletableFuture());
+  }
+
+  AsyncReply terminateAgain(String child, long operation) {
+    return new AsyncReply(
+        registrar().terminateAgain(child, new UUID(0, operation), true).toCompletableFuture());
+  }
+
+  AsyncReply find(String child) {
+    return new AsyncReply(registrar().find(child).toCompletableFuture());
   }
 
   /** Whether a state that an activation writes may be acknowledged. */
@@ -401,6 +414,11 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   @Override
   public Optional<GroupDependencies> groupDependencies(String child) {
     return Optional.empty();
+  }
+
+  @Override
+  public boolean hasExpired(ChildEntry entry) {
+    return overdue && entry.isPassivated();
   }
 
   @Override

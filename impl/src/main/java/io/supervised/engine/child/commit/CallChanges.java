@@ -14,6 +14,10 @@ final class CallChanges {
   private final @Nullable ReceiptRecorder receipt;
   private final int ledgerChanges;
   private final CallMode mode;
+
+  /** Whether the call creates its entity if it commits. */
+  private final boolean creates;
+
   private final HeldEvents.Batch events;
 
   /** Null if the call is read-only. */
@@ -29,6 +33,7 @@ final class CallChanges {
     this.child = child;
     StateKeeper keeper = child.keeper();
     this.mode = mode;
+    this.creates = mode.creates() && child.creation().isPending();
     this.events = child.events().open(!mode.concurrent());
     this.receipt = receipt;
     this.ledgerChanges = keeper == null ? 0 : keeper.ledger().changes();
@@ -67,6 +72,7 @@ final class CallChanges {
     StateKeeper state = child.keeper();
     return state != null
         && (state.rules().replicatesEachCall()
+            || creates
             || receipt != null
             || !events.isEmpty()
             || state.ledger().changes() != ledgerChanges);
@@ -84,11 +90,21 @@ final class CallChanges {
     }
   }
 
-  /** Releases the snapshots, and discards the events that the call has not committed. */
+  /** Releases the snapshots, and discards the events and the entity that the call has not committed. */
   void end() {
     events.close();
     if (receipt != null) {
       child.requireKeeper().snapshotLock().release();
+    }
+    if (creates && child.creation().isPending()) {
+      child.terminate(); // if that fails, it ends as an idle child
+    }
+  }
+
+  /** The call, or a transaction in it, can no longer be undone. */
+  void committed() {
+    if (creates) {
+      child.creation().commit();
     }
   }
 
@@ -175,6 +191,9 @@ final class CallChanges {
       checkpoint(state);
     } else if (target == null) {
       checkpointWithoutReceipt(state);
+    }
+    if (target == null) {
+      committed();
     }
   }
 

@@ -2,6 +2,7 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.Atomic;
 import io.supervised.Concurrent;
+import io.supervised.Creates;
 import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
 import io.supervised.engine.base.stub.Declarations;
@@ -10,24 +11,27 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /** Describes how a call treats the kept state, according to the annotations of its method. */
-public record CallMode(boolean atomic, boolean readOnly, boolean concurrent, boolean pipelined) {
+public record CallMode(
+    boolean atomic, boolean readOnly, boolean concurrent, boolean pipelined, boolean creates) {
   public static CallMode of(Class<?> bean, Method method) {
     Declarations declared = Declarations.of(bean, method);
     return new CallMode(
         isAtomic(bean) || declared.onMethodOrType(Atomic.class).isPresent(),
         declared.onMethod(ReadOnly.class).isPresent(),
         declared.onMethodOrType(Concurrent.class).isPresent(),
-        bean.isAnnotationPresent(Pipelined.class));
+        bean.isAnnotationPresent(Pipelined.class),
+        declared.onMethod(Creates.class).isPresent());
   }
 
   /** The mode of a task that a child has scheduled. */
   public static CallMode ofTask(Class<?> bean) {
-    return new CallMode(isAtomic(bean), false, false, bean.isAnnotationPresent(Pipelined.class));
+    return new CallMode(
+        isAtomic(bean), false, false, bean.isAnnotationPresent(Pipelined.class), false);
   }
 
   /** The mode of a call that commits a receipt, which needs the turn and changes the record. */
   public CallMode withReceipt(CallReceipt receipt) {
-    return new CallMode(atomic || receipt.isDelivery(), false, false, pipelined);
+    return new CallMode(atomic || receipt.isDelivery(), false, false, pipelined, creates);
   }
 
   private static boolean isAtomic(@Nullable Class<?> type) {

@@ -182,6 +182,7 @@ public final class CallTransactions {
     Transaction.Outcome outcome = outcome(thrown);
     if (outcome == Transaction.Outcome.COMMITTED) {
       call.events().keep();
+      call.committed();
     } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
       call.events().rollBackTransaction();
     }

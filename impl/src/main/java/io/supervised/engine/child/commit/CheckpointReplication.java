@@ -55,6 +55,8 @@ public final class CheckpointReplication {
   public synchronized CompletableFuture<WriteOutcome> write() {
     if (closed) {
       return WriteOutcome.ACTIVATION_ENDED.completed();
+    } else if (!child.creation().permitsWrites()) {
+      return WriteOutcome.NOT_NEEDED.completed();
     }
     Snapshot checkpoint = checkpoints.get();
     CompletableFuture<WriteOutcome> last = lastWrite;
@@ -71,6 +73,7 @@ public final class CheckpointReplication {
         .write(checkpoint, restored == null)
         .toCompletableFuture()
         .thenApply(outcome -> {
+          child.creation().written(outcome);
           child.written(ledger, outcome);
           return outcome;
         });

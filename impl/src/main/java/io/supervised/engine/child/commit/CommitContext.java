@@ -22,6 +22,11 @@ public interface CommitContext {
   /** The write of a checkpoint with this ledger has ended. Must not block. */
   void written(Ledger ledger, WriteOutcome outcome);
 
+  Creation creation();
+
+  /** Terminates the child, and blocks until all members know or this node can no longer tell them. */
+  void terminate();
+
   /** Terminates the child if its replicated ledger says so, and blocks until all members know. */
   void terminateIfFinished();
 

@@ -100,10 +100,15 @@ public final class StateKeeper {
         checkpoint = replication.writer().open();
         ledger.resetTo(checkpoint);
         replication.restored(checkpoint);
+        child.creation().loaded(replication.writer().hasOwnRecord());
         stale = !rules.isStateless();
         loaded = true;
       }
     }
+  }
+
+  public boolean isLoaded() {
+    return loaded;
   }
 
   /** Restores a new instance; throws whatever its code throws. */

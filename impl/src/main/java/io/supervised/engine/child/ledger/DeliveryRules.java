@@ -2,6 +2,7 @@ package io.supervised.engine.child.ledger;
 
 import io.supervised.ChildFailedException;
 import io.supervised.DeliveryPolicy;
+import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
@@ -28,6 +29,9 @@ public record DeliveryRules(
     long keyRetention,
     int maxKeyBytes) {
   public static final DeliveryRules DEFAULT = of(DeliveryRules.class, error -> {});
+  /** The id of {@link LedgerLog#terminating}. */
+  private static final String TERMINATING = "SUPV04300";
+
   private static final int MAX_NAME = 1_024;
   private static final int MAX_DOUBLINGS = 27; // 365 days, doubled that often, still fit a long
 
@@ -88,6 +92,14 @@ public record DeliveryRules(
                 OverloadedException.class,
                 OutboxFullException.class)
             .anyMatch(type -> type.isInstance(failure));
+  }
+
+  /** Whether a failure can mean that the receiver waits for the sender: it has not answered in time, or is terminating too. */
+  public static boolean maySignalDeadlock(Throwable failure) {
+    return failure.getClass() == NotExecutedException.class
+        || failure.getClass() == OutcomeUnknownException.class
+        || (failure instanceof NoSuchChildException
+            && String.valueOf(failure.getMessage()).startsWith(TERMINATING));
   }
 
   /**

@@ -116,6 +116,15 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
     return new Ledger(backlog, keys, senders, requested);
   }
 
+  /** What the next child of the name takes over from one whose termination cannot wait: the outbox, and the receipts of messages. */
+  public Ledger ofSuccessor() {
+    Backlog outbox = backlog;
+    for (PendingMessage each : messages()) {
+      outbox = each.isReminder() ? outbox.remove(each.label()) : outbox;
+    }
+    return new Ledger(outbox, ReceiptLog.EMPTY, senders, false);
+  }
+
   /** Whether the child's own termination can take effect. */
   public boolean isFinished() {
     return terminating && backlog.outgoing() == 0;

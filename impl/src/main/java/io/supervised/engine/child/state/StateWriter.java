@@ -9,6 +9,11 @@ public interface StateWriter {
   /** Reads the state that the previous activation saved; called before any write. May block and throw. */
   Snapshot open();
 
+  /** Whether {@link #open} has found a record that this child has written, even an empty one, as opposed to an earlier child of its name. */
+  default boolean hasOwnRecord() {
+    return false;
+  }
+
   /**
    * Replicates a state without blocking. Writes take effect in the order of the calls. The stage never fails.
    *

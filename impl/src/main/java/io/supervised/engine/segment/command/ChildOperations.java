@@ -3,11 +3,13 @@ package io.supervised.engine.segment.command;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.Constraint.OnNode;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.StartResult;
 import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
+import io.supervised.StateUnavailableException;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
@@ -23,6 +25,7 @@ import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -193,7 +196,34 @@ public record ChildOperations(
     }
     StopCommand command =
         (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
-    return ask(describeTermination(child), child, command).kind() == Kind.DONE;
+    StopCommand repetition = context.directory().formats().allows(Registrar.LOOKUP_LEVEL)
+        ? (registrar, operation, stopped) -> registrar.terminateAgain(child, operation, stopped)
+        : command;
+    Kind outcome = ask(describeTermination(child), child, command, repetition).kind();
+    if (outcome == Kind.CONFLICT) {
+      throw OperationLog.LOG.terminationForgotten(child);
+    }
+    return outcome == Kind.DONE;
+  }
+
+  /**
+   * Asks the holder of a name for the bean of its child; empty if there is no child. Requires {@link Registrar#LOOKUP_LEVEL}.
+   *
+   * @throws io.supervised.NotExecutedException if the holder does not answer in time
+   */
+  public Optional<String> findBean(String child) {
+    String description = "The lookup of child '" + child + "'";
+    Reply reply;
+    try {
+      reply = await(
+          description, follow(registrars, description, child, registrar -> registrar.find(child)));
+    } catch (OutcomeUnknownException unanswered) {
+      throw OperationLog.LOG.lookupUnanswered(child, registrars.deadline(), unanswered);
+    }
+    if (reply.kind() == Kind.CONFLICT) {
+      throw new StateUnavailableException(reply.detail());
+    }
+    return reply.kind() == Kind.PRESENT ? Optional.of(reply.detail()) : Optional.empty();
   }
 
   private static String describeTermination(String child) {
@@ -213,7 +243,7 @@ public record ChildOperations(
     StopCommand command =
         (registrar, operation, stopped) -> registrar.restart(child, operation, stopped);
     String description = "The restart of child '" + child + "'";
-    Reply reply = ask(description, child, command);
+    Reply reply = ask(description, child, command, command);
     if (reply.kind() == Kind.ABSENT) {
       throw OperationLog.LOG.noSuchChild(child);
     } else if (reply.kind() == Kind.CONFLICT) {
@@ -239,14 +269,17 @@ public record ChildOperations(
    * Code that the child waits for must not wait for the child. It therefore gets the reply before the stop, and an
    * interrupt by the stop does not end its wait.
    */
-  private Reply ask(String description, String child, StopCommand command) {
+  private Reply ask(String description, String child, StopCommand command, StopCommand repetition) {
     context.membership().check(child);
     UUID operation = UUID.randomUUID();
     boolean waitedFor = context.isCalledFromChild().test(child);
-    Function<Registrar, CompletionStage<Reply>> request =
-        registrar -> command.of(registrar, operation, !waitedFor);
     RegistrarClient client = clientFor(child);
-    CompletableFuture<Reply> reply = follow(client, description, child, request);
+    CompletableFuture<Reply> reply = follow(
+        client,
+        description,
+        child,
+        registrar -> command.of(registrar, operation, !waitedFor),
+        registrar -> repetition.of(registrar, operation, !waitedFor));
     return waitedFor ? awaitUninterruptibly(reply) : await(description, reply, client.deadline());
   }
 
@@ -261,22 +294,28 @@ public record ChildOperations(
       String description,
       String child,
       Function<Registrar, CompletionStage<Reply>> request) {
-    return send(client, description, child, request).thenCompose(reply -> {
+    return follow(client, description, child, request, request);
+  }
+
+  private CompletableFuture<Reply> follow(
+      RegistrarClient client,
+      String description,
+      String child,
+      Function<Registrar, CompletionStage<Reply>> request,
+      Function<Registrar, CompletionStage<Reply>> repetition) {
+    RegistrarCommand<Reply> command = new RegistrarCommand<>(
+        description,
+        context.names().registrarOf(child),
+        request,
+        repetition,
+        ChildOperations::isUnsettled);
+    return client.send(command).thenCompose(reply -> {
       if (reply.kind() != Kind.ELSEWHERE) {
         return CompletableFuture.completedFuture(reply);
       }
       context.names().placed().learn(child, reply.asHint());
-      return follow(client, description, child, request);
+      return follow(client, description, child, request, repetition);
     });
-  }
-
-  private CompletableFuture<Reply> send(
-      RegistrarClient client,
-      String description,
-      String child,
-      Function<Registrar, CompletionStage<Reply>> request) {
-    return client.send(new RegistrarCommand<>(
-        description, context.names().registrarOf(child), request, ChildOperations::isUnsettled));
   }
 
   /** Polls until a moved child runs on a node or is not expected to soon, for at most the duration of a call. */

@@ -74,13 +74,25 @@ public final class RegistrarClient {
    *
    * @param description describes it in messages, for example {@code the start of child 'x'}
    * @param to the name of the registrar
+   * @param repetition replaces the request once an attempt may have run
    * @param isUnsettled whether a reply leaves the outcome open, so that the command must be repeated
    */
   public record RegistrarCommand<R>(
       String description,
       String to,
       Function<Registrar, CompletionStage<R>> request,
-      Predicate<R> isUnsettled) {}
+      Function<Registrar, CompletionStage<R>> repetition,
+      Predicate<R> isUnsettled) {
+
+    /** Creates a command that is repeated unchanged. */
+    public RegistrarCommand(
+        String description,
+        String to,
+        Function<Registrar, CompletionStage<R>> request,
+        Predicate<R> isUnsettled) {
+      this(description, to, request, request, isUnsettled);
+    }
+  }
 
   /** The maximum duration of an operation. */
   Duration deadline() {
@@ -117,7 +129,7 @@ public final class RegistrarClient {
       try {
         new ChildReference<>(registrar, command.to(), calls)
             .within(left)
-            .call(command.request()::apply)
+            .call((inDoubt ? command.repetition() : command.request())::apply)
             .whenComplete(this::ended);
       } catch (RuntimeException refused) {
         failed(refused);

@@ -32,6 +32,11 @@ public final class BeanChildren {
     return registry.of(name).filter(this::isOfBean).isPresent();
   }
 
+  /** Whether an entry with this name of a bean belongs to one of these children. */
+  public boolean isBean(String bean) {
+    return beanNames.contains(bean);
+  }
+
   /**
    * One page, as {@link io.supervised.Supervisor#children(String, int)}.
    *
@@ -84,6 +89,6 @@ public final class BeanChildren {
   }
 
   private boolean isOfBean(ChildEntry entry) {
-    return entry.storedSpec().filter(spec -> beanNames.contains(spec.bean())).isPresent();
+    return entry.storedSpec().filter(spec -> isBean(spec.bean())).isPresent();
   }
 }

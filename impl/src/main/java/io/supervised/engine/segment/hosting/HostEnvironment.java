@@ -1,10 +1,12 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Member;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.Backoff;
@@ -49,7 +51,7 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public PendingWork expiry(String child, StoredSpec spec) {
+  public PendingWork expiry(String child, StoredSpec spec, long usedUntil) {
     Optional<Duration> limit = bean(spec).flatMap(SupervisedBean::expiry);
     if (limit.isEmpty()) {
       return PendingWork.NONE;
@@ -59,9 +61,42 @@ final class HostEnvironment implements SegmentEnvironment {
     long lastUse =
         children.find(child).map(live -> live.idleSince().orElse(now)).orElse(now);
     long idleSince =
-        children.deliveries().clock().millis() - TimeUnit.NANOSECONDS.toMillis(now - lastUse);
+        Math.min(usedUntil, expiryClock() - TimeUnit.NANOSECONDS.toMillis(now - lastUse));
     long due = idleSince + limit.get().toMillis();
     return PendingWork.expiry(due, idleSince);
+  }
+
+  /** An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node without the bean cannot decide. */
+  @Override
+  public boolean hasExpired(ChildEntry passivated) {
+    PendingWork work = passivated.work();
+    return work.isExpiry()
+        && work.due() <= expiryClock()
+        && passivated
+            .storedSpec()
+            .flatMap(this::bean)
+            .filter(bean -> !hasTickBefore(work.due(), bean, passivated))
+            .flatMap(SupervisedBean::expiry)
+            .filter(limit -> expiryClock() - work.idleSince() >= limit.toMillis())
+            .isPresent();
+  }
+
+  private boolean hasTickBefore(long time, SupervisedBean bean, ChildEntry entry) {
+    return !entry.history().ticks().isEmpty()
+        && bean.crons().stream()
+            .flatMap(
+                cron -> cron.dueTime(entry.history().ticks(), host.children().startedAt()).stream())
+            .anyMatch(tick -> tick.toEpochMilli() < time);
+  }
+
+  @Override
+  public long expiryClock() {
+    return host.children().deliveries().clock().millis();
+  }
+
+  @Override
+  public FormatGate formats() {
+    return host.children().rollout();
   }
 
   @Override

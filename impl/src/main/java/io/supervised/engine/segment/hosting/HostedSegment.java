@@ -3,6 +3,7 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.Presence;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.core.Effect.AwaitIdle;
@@ -184,6 +185,11 @@ public final class HostedSegment implements SegmentChildren {
   @Override
   public void stop(String child, Token token) {
     host.children().stop(child, token);
+  }
+
+  @Override
+  public Optional<Presence> presence(String child, Token token) {
+    return host.children().find(child, token).map(live -> live.life().presence());
   }
 
   @Override

@@ -28,7 +28,7 @@ final class RegistrarEndpoint implements Callee {
 
   /** The requests that begin an operation. Later steps are not refused, since their operation has run in part. */
   private static final Set<String> NEED_STORE =
-      Set.of("start", "terminate", "restart", "place", "group", "move");
+      Set.of("start", "terminate", "terminateAgain", "restart", "place", "group", "move");
 
   private final SegmentThreads threads;
   private final CommandLimit limit;

@@ -31,6 +31,8 @@ final class ReplicatingStateWriter implements StateWriter {
   /** The restored state if the archive has it and the data grid need not, until another one is written; otherwise null. */
   private volatile @Nullable Snapshot archived;
 
+  private volatile boolean ownRecord;
+
   ReplicatingStateWriter(
       SegmentHost host, int segment, SegmentStates states, StartRequest activation) {
     this.host = host;
@@ -48,14 +50,21 @@ final class ReplicatingStateWriter implements StateWriter {
     Snapshot record =
         saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
     states.seen(activation.child(), record);
-    archived = current.archived()
-            && !states.belongsInGrid(activation, record)
-            && saved
-                .filter(entry -> entry.desired().startId().equals(activation.startId()))
-                .isPresent()
+    saved.ifPresent(this::found);
+    archived = current.archived() && !states.belongsInGrid(activation, record) && ownRecord
         ? record
         : null;
     return record;
+  }
+
+  /** Notes the entry from which the activation reads its record. */
+  void found(ChildEntry saved) {
+    ownRecord = saved.desired().startId().equals(activation.startId());
+  }
+
+  @Override
+  public boolean hasOwnRecord() {
+    return ownRecord;
   }
 
   @Override

@@ -15,9 +15,16 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates s
   @Override
   public Snapshot open() {
     Version version = reserve(Snapshot.NONE).written();
-    Snapshot record = states.recordFor(startId, row.claim(version, grid.storedState()));
+    ChildEntry claimed = row.claim(version, grid.storedState());
+    grid.found(claimed);
+    Snapshot record = states.recordFor(startId, claimed);
     states.seen(row.child(), record);
     return record;
+  }
+
+  @Override
+  public boolean hasOwnRecord() {
+    return grid.hasOwnRecord();
   }
 
   @Override

@@ -36,6 +36,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -482,6 +483,14 @@ public final class SegmentHost implements AutoCloseable {
           false,
           segment ->
               new SegmentPassivation(segment).terminateItself(child.plan().name(), child.token()));
+    }
+
+    @Override
+    public CompletionStage<OptionalLong> use(LiveChild child) {
+      return ask(
+          child.plan().segment(),
+          OptionalLong.empty(),
+          segment -> new SegmentPassivation(segment).use(child.plan().name(), child.token()));
     }
 
     private void forward(LiveChild child, Consumer<SegmentSupervisor> report) {

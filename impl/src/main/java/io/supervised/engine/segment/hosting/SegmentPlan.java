@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.store.TransactionalRows;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.segment.group.ChildGroups;
 import java.time.Duration;
@@ -82,6 +84,7 @@ public record SegmentPlan(
   /** The plan for a child that is to start in a segment; this node must have its bean. */
   ChildPlan childPlan(StartRequest request, int segment, StateWriter state) {
     StoredSpec spec = request.spec();
+    SupervisedBean bean = requireNonNull(beans.get(spec.bean()));
     Duration limit = spec.stopMillis() == StoredSpec.DEFAULT_STOP
         ? stopTimeout
         : Duration.ofMillis(spec.stopMillis());
@@ -89,12 +92,14 @@ public record SegmentPlan(
         request.child(),
         supervisorOf.apply(request.child()),
         segment,
-        requireNonNull(beans.get(spec.bean())),
+        bean,
         request.index(),
         () -> arguments.apply(spec.arguments()),
         limit,
         state,
-        request.ticks());
+        request.ticks(),
+        StartCause.isExplicitCreation(request.startId()) && CreatingMethods.existIn(bean.type()),
+        request.usedUntil());
   }
 
   List<DeclaredChild> declaredIn(int segment) {

@@ -164,7 +164,7 @@ public final class DueWakeup {
   /** Completes with whether the child was activated or deleted. */
   private CompletionStage<Boolean> activate(
       String child, ChildEntry entry, SegmentPassivation segment) {
-    if (hasExpired(child, entry)) {
+    if (segment.hasExpired(entry)) {
       return segment.expire(child, entry).thenApply(reply -> !ChildOperations.isUnsettled(reply));
     } else if (!isDue(child, entry)
         || (host.problems().startFailure(child).isPresent() && !mayRetry(child))) {
@@ -179,20 +179,6 @@ public final class DueWakeup {
           false); // the outcome is not known, so it is checked again
     }
     return segment.wake(child).thenApply(reply -> !ChildOperations.isUnsettled(reply));
-  }
-
-  /**
-   * An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node
-   * without the bean cannot decide.
-   */
-  private boolean hasExpired(String child, ChildEntry entry) {
-    return entry.work().isExpiry()
-        && dueTime(child, entry).equals(entry.due())
-        && children
-            .beansOf(child, entry)
-            .flatMap(bean -> bean.expiry().stream())
-            .anyMatch(
-                limit -> clock.get().toEpochMilli() - entry.work().idleSince() >= limit.toMillis());
   }
 
   /** Cron ticks follow the clock of the timers, even if a test has advanced that of the reminders. */

@@ -9,6 +9,7 @@ import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
@@ -153,7 +154,9 @@ public final class OnDemandChildren {
 
   private void start(String child, SupervisedBean bean) {
     try {
-      UUID startId = StartCause.firstCall(UUID.randomUUID());
+      UUID startId = CreatingMethods.existIn(bean.type())
+          ? StartCause.explicitCreation(UUID.randomUUID())
+          : StartCause.firstCall(UUID.randomUUID());
       var unused = operations
           .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), startId)
           .whenComplete((result, failure) -> {
@@ -248,7 +251,8 @@ public final class OnDemandChildren {
   private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
     String name = child.plan().name();
     boolean passivate =
-        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent();
+        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
+            && !child.life().hasNothingToRetain();
     return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
         ? segments.change(name, segment -> segment.stopUnused(name, child.token(), passivate))
         : CompletableFuture.completedStage(null);

@@ -1,0 +1,102 @@
+package io.supervised.engine;
+
+import io.supervised.ChildContext;
+import io.supervised.Entities;
+import io.supervised.Supervisor;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.child.LiveChild;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Supervisor} in a field of a child, or behind the {@link Entities} in one. It acts as that child also on a thread that continues an
+ * asynchronous method. Otherwise a child that stops itself there would wait for its own call. Thread-safe.
+ */
+public final class ChildBoundSupervisor implements InvocationHandler {
+
+  private static final Set<String> STOPPING = Set.of("terminateChild", "restartChild", "move");
+
+  private final Supervisor supervisor;
+  private final LiveChild child;
+
+  private ChildBoundSupervisor(Supervisor supervisor, LiveChild child) {
+    this.supervisor = supervisor;
+    this.child = child;
+  }
+
+  /** The instance fields of a bean class that hold a {@link Supervisor} or {@link Entities}. */
+  public static List<Field> fieldsOf(Class<?> bean) {
+    List<Field> fields = new ArrayList<>();
+    for (Class<?> type = bean; type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if ((field.getType() == Supervisor.class || field.getType() == Entities.class)
+            && !Modifier.isStatic(field.getModifiers())) {
+          field.setAccessible(true);
+          fields.add(field);
+        }
+      }
+    }
+    return List.copyOf(fields);
+  }
+
+  /** Binds these fields of a new instance to its child. */
+  public static void bind(List<Field> fields, Object instance, ChildContext context)
+      throws IllegalAccessException {
+    if (!(context instanceof LiveChild child)) {
+      return;
+    }
+    for (Field field : fields) {
+      Object value = field.get(instance);
+      if (value instanceof ScopedEntities<?> entities) {
+        field.set(instance, entities.through(bound(entities.supervisor(), child)));
+      } else if (value instanceof Supervisor supervisor) {
+        field.set(instance, bound(supervisor, child));
+      }
+    }
+  }
+
+  private static Supervisor bound(Supervisor supervisor, LiveChild child) {
+    return (Supervisor) Proxy.newProxyInstance(
+        Supervisor.class.getClassLoader(),
+        new Class<?>[] {Supervisor.class},
+        new ChildBoundSupervisor(supervisor, child));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    try {
+      if (method.getName().equals("equals") && arguments != null && arguments[0] == proxy) {
+        return true;
+      } else if (STOPPING.contains(method.getName())
+          && arguments != null
+          && isContinuationOf(arguments[0])) {
+        return method.getName().equals("terminateChild") && child.terminateWithPendingCall()
+            ? true
+            : child.runAwaited(() -> method.invoke(supervisor, arguments));
+      }
+      Object result = method.invoke(supervisor, arguments);
+      return result instanceof ScopedEntities<?> entities
+          ? entities.through((Supervisor) proxy)
+          : result;
+    } catch (InvocationTargetException thrown) {
+      throw thrown.getTargetException();
+    }
+  }
+
+  /** The field may hold another supervisor than the child's, in which the same name is that of another child. */
+  private boolean isContinuationOf(@Nullable Object name) {
+    return child.name().equals(name)
+        && child.hasCallOnOtherThread()
+        && supervisor.child(child.bean().type(), child.name()) instanceof ChildReference<?> named
+        && named.fullName().equals(child.plan().name());
+  }
+}

@@ -1,0 +1,195 @@
+package io.supervised.engine.child;
+
+import io.supervised.engine.child.commit.Creation;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.codec.Snapshot;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Decides for one activation whether its entity exists, has expired, or must make way for its successor. Thread-safe. */
+public final class EntityLife {
+
+  /** How long an entity that has not been created waits for the call that has started it. */
+  private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final long RECORD_TIMEOUT_MILLIS = 1_000;
+
+  private final LiveChild child;
+
+  /** The time up to which the entry covers uses, in epoch milliseconds. */
+  private volatile long recordedUntil;
+
+  private volatile boolean used;
+  private @Nullable CompletableFuture<OptionalLong> recording;
+
+  EntityLife(LiveChild child) {
+    this.child = child;
+    this.recordedUntil = hasInheritedIdleTime() ? child.plan().usedUntil() : 0;
+  }
+
+  private boolean hasInheritedIdleTime() {
+    return child.plan().usedUntil() != Long.MAX_VALUE;
+  }
+
+  private Creation creation() {
+    return child.committing().creation();
+  }
+
+  private long now() {
+    return child.host().deliveries().clock().millis();
+  }
+
+  /** Never blocks. */
+  public Presence presence() {
+    StateKeeper keeper = child.keeper();
+    if (creation().isPending()) {
+      return Presence.UNCREATED;
+    } else if (keeper != null
+        && dependsOnRecord()
+        && !(keeper.isLoaded() && creation().isReplicated())) {
+      return Presence.UNKNOWN;
+    } else if (isOverdue()) {
+      return Presence.OVERDUE;
+    }
+    return isStalled() && child.isTerminating() ? Presence.ENDED : Presence.PRESENT;
+  }
+
+  /** Whether the entry alone does not tell that the entity exists. */
+  boolean dependsOnRecord() {
+    return !creation().isReplicated() || isPastExpiry();
+  }
+
+  /** Whether the activation must end with a termination instead of a passivation. */
+  public boolean hasNothingToRetain() {
+    return creation().isPending() || isOverdue();
+  }
+
+  /** The time until an activation that has been idle for this long must end, whatever its idle timeout; empty if there is no such time. */
+  Optional<Duration> untilEnd(long idleNanos) {
+    return creation().isPending()
+        ? Optional.of(CREATION_TIMEOUT.minusNanos(idleNanos))
+        : untilExpiry().filter(any -> hasNoWork());
+  }
+
+  // ---- expiry
+
+  /** Only earlier activations can have been idle for that long, because an idle one is passivated first. */
+  private Optional<Duration> untilExpiry() {
+    return used || !hasInheritedIdleTime()
+        ? Optional.empty()
+        : child
+            .bean()
+            .expiry()
+            .map(expiry -> expiry.minusMillis(now() - child.plan().usedUntil()));
+  }
+
+  private boolean isPastExpiry() {
+    return untilExpiry().filter(left -> left.toMillis() <= 0).isPresent();
+  }
+
+  /** As for a passivated entity, a pending delivery or a missed cron tick comes before the expiry. */
+  private boolean hasNoWork() {
+    return NodeDeliveries.ledgerOf(child).work().isNone()
+        && child.bean().crons().isEmpty()
+        && child.resources().isEmpty();
+  }
+
+  private boolean isOverdue() {
+    return isPastExpiry() && hasNoWork();
+  }
+
+  /**
+   * Makes sure that the next holder does not take an entity that is about to be used for idle. Blocks for one write if the entry does not cover the
+   * present time. Returns false if that write is not confirmed, or the entity has expired.
+   */
+  boolean recordUse() {
+    if (child.bean().expiry().isPresent() && now() > recordedUntil && !extendRecord()) {
+      return false;
+    }
+    if (!used) { // avoids a contended write in every call
+      used = true;
+    }
+    return true;
+  }
+
+  private boolean extendRecord() {
+    CompletableFuture<OptionalLong> until = requestRecord();
+    if (child.host().isStoreRefusing() && !isOverdue()) {
+      return true; // reads continue while the store fails, and the write follows when it returns
+    }
+    try {
+      OptionalLong confirmed = until.get(RECORD_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      confirmed.ifPresent(time -> recordedUntil = time);
+      return confirmed.isPresent();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException unconfirmed) {
+      ChildLog.LOG.debugf(
+          unconfirmed, "the use of '%s' is not recorded yet", child.plan().name());
+      return false;
+    }
+  }
+
+  /** The calls that arrive during a write share it. */
+  private synchronized CompletableFuture<OptionalLong> requestRecord() {
+    if (recording == null || recording.isDone()) {
+      recording = child.host().listener().use(child).toCompletableFuture();
+    }
+    return recording;
+  }
+
+  // ---- succession
+
+  /** Whether a receiver of the last messages of an entity has not answered, possibly because it waits for that entity. */
+  boolean isStalled() {
+    return child.bean().entity().isPresent()
+        && child
+            .usedLedger()
+            .filter(ledger -> ledger.failures().hasStalledTermination())
+            .isPresent();
+  }
+
+  /**
+   * Replaces an entity that has deleted itself with the one that a call would create, if that call must not wait for the outbox. Entities that
+   * send their last messages to each other would otherwise wait for ever. The successor has an empty state and continues the deliveries; the call
+   * reaches it when it is sent again. Called in the child's turn, unless the call is concurrent.
+   *
+   * @return whether the call is to be sent again
+   */
+  boolean makeWayFor(Delivery call) {
+    boolean cancellable = !child
+        .host()
+        .deliveries()
+        .undeliverableMethods(child.bean().type())
+        .methods()
+        .isEmpty();
+    boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;
+    if (child.bean().entity().isEmpty()
+        || call.isConcurrent()
+        || !(isStalled() || (isMessage && !cancellable))) {
+      return false;
+    } else if (!call.mayCreate()) {
+      return call.isDirect();
+    }
+    StateKeeper keeper = child.requireKeeper();
+    Snapshot last = keeper.checkpoint();
+    Ledger ledger = keeper.ledger().read(last);
+    if (ledger.terminating()
+        && !ledger.isFinished()
+        && child.host().runPermit().isValid()
+        && !child.host().isStoreRefusing()) {
+      var unused = new StateOperations(child, keeper)
+          .replace(last, ledger.ofSuccessor().replaceIn(last.emptied()));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,51 @@
+package io.supervised.engine.registry;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The terminations of the earlier children of a name. A new child replaces the tombstone of its predecessor, so without them a termination that
+ * is repeated after an unknown outcome would end that child too.
+ *
+ * @param all the oldest first
+ */
+public record RecentTerminations(List<Termination> all) {
+
+  public static final RecentTerminations NONE = new RecentTerminations(List.of());
+
+  static final int CAPACITY = 16;
+
+  /**
+   * A termination that a user has requested.
+   *
+   * @param until the time from which it may be forgotten, in epoch milliseconds
+   */
+  public record Termination(UUID operation, long until) {}
+
+  public RecentTerminations {
+    all = List.copyOf(all);
+  }
+
+  public boolean contains(UUID operation) {
+    return all.stream().anyMatch(each -> each.operation().equals(operation));
+  }
+
+  /** Whether a termination may have been dropped before its time. */
+  public boolean isFull() {
+    return all.size() >= CAPACITY;
+  }
+
+  /** Adds a termination, in place of the oldest one if the list is full. */
+  public RecentTerminations with(Termination latest) {
+    return new RecentTerminations(
+        Stream.concat(all.stream().skip(isFull() ? 1 : 0), Stream.of(latest)).toList());
+  }
+
+  /** The terminations that must still be known at a time. */
+  public RecentTerminations at(long now) {
+    return all.isEmpty()
+        ? this
+        : new RecentTerminations(all.stream().filter(each -> each.until() > now).toList());
+  }
+}
