@@ -15,6 +15,7 @@ import io.supervised.OutboxFullException;
 import io.supervised.OverloadedException;
 import io.supervised.Reminder;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.LogBook;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.DeliveryOperations;
@@ -158,6 +159,15 @@ class LedgerTest {
     assertThatThrownBy(
             () -> wallet("waiting").addAfterGate("k", 6).toCompletableFuture().join())
         .hasCauseInstanceOf(IdempotencyConflictException.class);
+  }
+
+  @Test
+  void a_null_key_does_not_protect_the_call_and_gets_one_warning() {
+    try (LogBook log = new LogBook("io.supervised.call")) {
+      Wallet wallet = wallet("keyless");
+      assertThat(List.of(wallet.add(null, 1), wallet.add(null, 1))).containsExactly(1, 2);
+      assertThat(log.lines()).filteredOn(line -> line.contains("SUPV07082")).hasSize(1);
+    }
   }
 
   @Test

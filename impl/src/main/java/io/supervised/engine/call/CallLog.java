@@ -223,6 +223,14 @@ public interface CallLog extends BasicLogger {
           "Node '%s' did not run the call, because all replicas of the child's state are missing. Bring back one of the nodes that the problem list names, or run the command accept-loss")
   StateUnavailableException noReplica(String node);
 
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7082,
+      value =
+          "%s.%s() was called with null as its @IdempotencyKey, so a repetition of that call runs"
+              + " again. Pass a key, or reject requests without one. This is logged once for each method")
+  void nullKey(String type, String method);
+
   @Message(
       id = 2700,
       value =

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Caches the call plan of each method. Thread-safe. */
@@ -12,6 +13,7 @@ final class CallPlans {
 
   private final List<Class<?>> beans;
   private final Map<Key, CallPlan> plans = new ConcurrentHashMap<>();
+  private final Set<CallPlan> calledWithoutKey = ConcurrentHashMap.newKeySet();
 
   private record Key(Class<?> type, Method method) {}
 
@@ -24,6 +26,17 @@ final class CallPlans {
   CallPlan of(Class<?> type, Method method) {
     return plans.computeIfAbsent(
         new Key(type, method), key -> CallPlan.of(type, beanOf(type), method));
+  }
+
+  /** Warns once for each method, since an application may pass null on purpose. */
+  void warnOfNullKey(CallPlan plan) {
+    if (calledWithoutKey.add(plan)) {
+      plans.forEach((called, known) -> {
+        if (known.equals(plan)) {
+          CallLog.LOG.nullKey(called.type().getName(), called.method().getName());
+        }
+      });
+    }
   }
 
   /**

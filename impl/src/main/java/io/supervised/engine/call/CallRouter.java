@@ -96,10 +96,15 @@ public final class CallRouter {
   }
 
   private @Nullable CallIdentity keyOf(CallPlan plan, @Nullable Object[] arguments) {
-    Object given = key != null || plan.keyParameter() == KeyParameters.NONE
-        ? null
-        : arguments[plan.keyParameter()];
-    return given == null ? key : CallIdentity.Keyed.of(given.toString());
+    if (key != null || plan.keyParameter() == KeyParameters.NONE) {
+      return key;
+    }
+    Object given = arguments[plan.keyParameter()];
+    if (given == null) {
+      plans.warnOfNullKey(plan);
+      return null;
+    }
+    return CallIdentity.Keyed.of(given.toString());
   }
 
   /** The route of a reliable message, with the context of this thread. */

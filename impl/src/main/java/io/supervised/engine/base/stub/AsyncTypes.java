@@ -25,25 +25,26 @@ public final class AsyncTypes {
       throws IllegalAccessException, InvocationTargetException {
     Object result = method.invoke(bean, arguments);
     return result != null && isUni(method.getReturnType())
-        ? mutinyMethod(method.getReturnType(), "subscribeAsCompletionStage").invoke(result)
+        ? methodOf(method.getReturnType(), "subscribeAsCompletionStage").invoke(result)
         : result;
   }
 
-  /** Returns the result of a call as the method declares it. A {@code Uni} asks for a stage at each subscription. */
+  /** Returns the result of a call as the method declares it. A {@code Uni} asks for a stage at each subscription, and emits on the Vert.x context of the subscriber. */
   public static Object asResultOf(Method method, Supplier<CompletionStage<?>> stage) {
     if (!isUni(method.getReturnType())) {
       return stage.get();
     }
+    Supplier<CompletionStage<?>> onSubscription = () -> VertxContext.completingOnCurrent(stage);
     try {
-      Method createFrom = mutinyMethod(method.getReturnType(), "createFrom");
-      return mutinyMethod(createFrom.getReturnType(), "completionStage", Supplier.class)
-          .invoke(createFrom.invoke(null), stage);
+      Method createFrom = methodOf(method.getReturnType(), "createFrom");
+      return methodOf(createFrom.getReturnType(), "completionStage", Supplier.class)
+          .invoke(createFrom.invoke(null), onSubscription);
     } catch (IllegalAccessException | InvocationTargetException otherRelease) {
       throw new LinkageError(otherRelease.toString(), otherRelease);
     }
   }
 
-  private static Method mutinyMethod(Class<?> type, String name, Class<?>... parameters) {
+  static Method methodOf(Class<?> type, String name, Class<?>... parameters) {
     try {
       return type.getMethod(name, parameters);
     } catch (NoSuchMethodException otherRelease) {

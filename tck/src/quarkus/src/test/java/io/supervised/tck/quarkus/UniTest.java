@@ -1,5 +1,9 @@
 package io.supervised.tck.quarkus;
 
+import io.smallrye.common.vertx.ContextLocals;
+import io.smallrye.common.vertx.VertxContext;
+import io.vertx.core.Context;
+import java.util.concurrent.CompletionStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.QuarkusTest;
@@ -43,5 +47,29 @@ class UniTest {
     Uni<Integer> twice = tickets.get(1).sell().chain(() -> tickets.get(1).sell());
     vertx.runOnContext(none -> twice.subscribe().with(sold::complete, sold::completeExceptionally));
     assertThat(sold).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(2);
+  }
+
+  @Test
+  void a_uni_emits_on_the_event_loop_and_the_context_of_its_subscriber() {
+    CompletableFuture<String> after = new CompletableFuture<>();
+    VertxContext.createNewDuplicatedContext(vertx.getOrCreateContext())
+        .runOnContext(none -> sellFor("acme").subscribe().with(after::complete, after::completeExceptionally));
+    assertThat(after).succeedsWithin(Duration.ofMinutes(1)).isEqualTo("acme true");
+  }
+
+  @Test
+  void a_subscriber_on_a_worker_keeps_its_context_and_may_still_block() {
+    CompletionStage<String> after = VertxContext.createNewDuplicatedContext(vertx.getOrCreateContext())
+        .executeBlocking(() -> sellFor("acme").await().atMost(Duration.ofMinutes(1)))
+        .toCompletionStage();
+    assertThat(after).succeedsWithin(Duration.ofMinutes(1)).isEqualTo("acme false");
+  }
+
+  private Uni<String> sellFor(String tenant) {
+    ContextLocals.put("tenant", tenant);
+    return tickets
+        .get(2)
+        .sell()
+        .map(sold -> ContextLocals.get("tenant", "none") + " " + Context.isOnEventLoopThread());
   }
 }
