@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An id is any text of 1 to {@value #MAX_ID_LENGTH} Unicode code points, and is compared exactly. A {@code long} or a {@code UUID} stands
  * for its text, so {@code 42} and {@code "42"} are the same id. Each type has its own ids. All methods throw
- * {@link IllegalArgumentException} for a text id that is null, empty or too long.
+ * {@link IllegalArgumentException} for a null id. For an empty or too long id, {@code ifExists} and {@code delete} find no entity, and the other
+ * methods throw that exception.
  *
  * <p>{@link #ifExists(String)}, {@link #ids()} and {@link #count()} cover active and passivated entities on all nodes, and activate none. They
  * throw {@link NotExecutedException} if this node is not running, has lost quorum, or cannot give a current answer within

@@ -25,7 +25,7 @@ record BeanStub(SupervisedBean bean, Supplier<ClusterSupervisor> supervisor)
       throw ExtensionLog.LOG.whichOne(bean.name(), bean.instances(), bean.type().getSimpleName());
     }
     ClusterSupervisor node = supervisor.get();
-    CallRouter calls = node.calls(bean.name());
+    CallRouter calls = node.calls(bean.name(), bean.type(), method);
     String child = bean.everyNode() ? bean.name() + "@" + node.localNode().name() : bean.name();
     return calls.invoke(child, bean.type(), method, arguments, null);
   }

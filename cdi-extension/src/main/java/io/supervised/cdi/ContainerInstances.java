@@ -7,6 +7,7 @@ import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
+import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ChildBoundSupervisor;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -33,6 +34,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   private final CreationContext frames;
   private final ApplicationContexts contexts;
   private final RequestContexts requests;
+  private final AbandonedTransactions transactions;
   private final CallContexts calls;
   private final List<Field> eventFields;
   private final List<Field> supervisorFields;
@@ -53,6 +55,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     this.eventFields = ChildBoundEvent.fieldsOf(type);
     this.supervisorFields = ChildBoundSupervisor.fieldsOf(type);
     this.requests = new RequestContexts(container);
+    this.transactions = new AbandonedTransactions(container, type);
   }
 
   @Override
@@ -109,7 +112,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   }
 
   private <V extends @Nullable Object> V inContexts(Callable<V> work) throws Exception {
-    return contexts.in(() -> requests.in(work));
+    return contexts.in(() -> requests.in(() -> transactions.rolledBackAfter(work)));
   }
 
   /** Rethrows the exceptions of reflection unchanged. */

@@ -135,8 +135,10 @@ final class ExtensionState {
     runtime.warnOfBypassedStubs();
   }
 
+  /** A server may accept requests from now on, and go on doing so if the start fails. */
   void initializing() {
     runtime.initializing();
+    supervisor().expectStart();
   }
 
   void handshake(Principal user, Predicate<String> hasRole) {
@@ -145,7 +147,12 @@ final class ExtensionState {
 
   /** Called once the application context is initialized. Observers of {@code Startup} run next, and prepare what children need. */
   void initialized() {
-    runtime.initialized();
+    try {
+      runtime.initialized();
+    } catch (RuntimeException | Error failed) {
+      supervisor().abandonStart(failed);
+      throw failed;
+    }
     if (startupAndShutdown.isStartupObserved()) {
       runtime.startWhenNeeded();
     } else {

@@ -231,12 +231,20 @@ class EntitiesTest {
   }
 
   @Test
+  void no_entity_has_an_empty_or_too_long_id() {
+    for (String id : List.of("", "x".repeat(201))) {
+      assertThat(shop.orders.ifExists(id)).isEmpty();
+      assertThat(shop.orders.delete(id)).isFalse();
+    }
+  }
+
+  @Test
   void an_invalid_id_or_type_is_refused() {
     for (String id : new String[] {null, "", "x".repeat(201)}) {
       assertThatThrownBy(() -> shop.orders.get(id)).hasMessageContaining("SUPV05901");
-      assertThatThrownBy(() -> shop.orders.ifExists(id)).hasMessageContaining("SUPV05901");
-      assertThatThrownBy(() -> shop.orders.delete(id)).hasMessageContaining("SUPV05901");
     }
+    assertThatThrownBy(() -> shop.orders.ifExists((String) null)).hasMessageContaining("SUPV05901");
+    assertThatThrownBy(() -> shop.orders.delete((String) null)).hasMessageContaining("SUPV05901");
     assertThatThrownBy(() -> supervisor.entities(Cart.class)).hasMessageContaining("SUPV05900");
     assertThatThrownBy(() -> supervisor.entities(Counter.class)).hasMessageContaining("SUPV05900");
   }

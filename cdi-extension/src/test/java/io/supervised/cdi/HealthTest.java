@@ -3,6 +3,8 @@ package io.supervised.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Supervised;
+import io.supervised.cdi.telemetry.HealthProbes;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.TestPorts;
 import java.lang.annotation.Annotation;
 import java.util.HashMap;
@@ -73,6 +75,15 @@ public class HealthTest {
         "127.0.0.1",
         "supervised.quorum.size",
         "2");
+  }
+
+  static HealthCheckResponse readinessOf(ClusterSupervisor node) {
+    make_responses_as_a_runtime_does();
+    try {
+      return HealthProbes.readiness(node);
+    } finally {
+      leave_that_to_others();
+    }
   }
 
   private static Status ask(Application application, Annotation kind) {

@@ -77,6 +77,8 @@ class TransactionsTest {
     "atomicChecked,false",
     "unserializable,false",
     "ownRollback,false",
+    "leftOpen,false",
+    "leftOpenByCrash,false",
     "ownCommitThenCrash,true"
   })
   void the_state_changes_exactly_if_the_transaction_commits(String method, boolean commits) {
@@ -91,6 +93,14 @@ class TransactionsTest {
     assertThat(order.paid()).isEqualTo(commits ? 1 : 0);
     application.supervisor().restartChild(method);
     assertThat(order.paid()).isEqualTo(commits ? 1 : 0);
+  }
+
+  @Test
+  void a_call_that_leaves_its_transaction_open_fails_and_frees_the_thread() throws Exception {
+    Order order = order("forgetful");
+    assertThat(order.paid()).isZero();
+    assertThatThrownBy(order::leftOpen).hasStackTraceContaining("SUPV07040");
+    assertThat(MANAGER.getStatus()).isEqualTo(Status.STATUS_NO_TRANSACTION);
   }
 
   @Test
@@ -238,6 +248,16 @@ class TransactionsTest {
       own.begin();
       pay(false);
       own.rollback();
+    }
+
+    void leftOpen() throws Exception {
+      own.begin();
+      pay(false);
+    }
+
+    void leftOpenByCrash() throws Exception {
+      leftOpen();
+      throw new IllegalStateException();
     }
 
     void ownCommitThenCrash() throws Exception {

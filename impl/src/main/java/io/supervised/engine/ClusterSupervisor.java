@@ -77,7 +77,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       Subscriptions subscriptions,
       SupervisorListener listener,
       ClassLoader loader) {
-    this(configuration, beans, subscriptions, listener, loader, new NodeSlot(beans));
+    this(configuration, beans, subscriptions, listener, loader, new NodeSlot(beans, configuration));
   }
 
   private ClusterSupervisor(
@@ -144,6 +144,18 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     if (slot.current().isPresent()) {
       return;
     }
+    slot.startBegun();
+    try {
+      startNode();
+    } catch (RuntimeException | Error failed) {
+      slot.startFailed(failed);
+      throw failed;
+    } finally {
+      slot.startEnded();
+    }
+  }
+
+  private void startNode() {
     long startNanos = System.nanoTime();
     Optional<ReloadingContext> adminTls = adminTls();
     AdminRouteTable routes = AdminRoutes.whileStarting(this::health);
@@ -217,6 +229,29 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /**
+   * Announces that this thread will call {@link #start}. Until that start ends, the calls and operations of other threads wait for it, up to
+   * their deadlines.
+   */
+  public synchronized void expectStart() {
+    if (slot.current().isEmpty()) {
+      slot.expectStart();
+    }
+  }
+
+  /** Reports that the expected start will not take place. Calls and operations then fail with this cause. */
+  public synchronized void abandonStart(Throwable cause) {
+    if (slot.current().isEmpty()) {
+      slot.startFailed(cause);
+      slot.startEnded();
+    }
+  }
+
+  /** Why the last start failed; empty if it did not. */
+  public Optional<Throwable> startFailure() {
+    return slot.startFailure();
+  }
+
+  /**
    * Defers the start until {@link #start} is called, or until a call to this supervisor, its children or its named supervisors needs the
    * node. That caller waits for the start, and receives any exception from it.
    */
@@ -240,6 +275,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     slot.current().ifPresent(Node::leave);
     joined = false;
     slot.set(null);
+    slot.startEnded();
     closeAdmin(); // last, so that it can report the handoff
   }
 
@@ -256,9 +292,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * @throws io.supervised.NotExecutedException if this node has not started, or has ended
    */
   public void broadcast(Object event, Set<String> tags, @Nullable ChildContext sender) {
-    slot.node()
-        .orElseThrow(() -> EngineLog.LOG.commandWithoutNode("Firing a cluster-wide event"))
-        .broadcast(event, tags, sender);
+    slot.nodeFor("Firing a cluster-wide event", Optional.empty()).broadcast(event, tags, sender);
   }
 
   /** The cluster-wide events of this node; empty if it is not running. */
@@ -305,11 +339,11 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /**
-   * Returns the router through which stubs call a child.
+   * Returns the router through which a stub calls a method of a child, after waiting for a starting node.
    *
    * @throws io.supervised.NotExecutedException if this node has not started, or has ended
    */
-  public CallRouter calls(String child) {
-    return slot.routerFor(child);
+  public CallRouter calls(String child, Class<?> type, Method method) {
+    return slot.routerFor(child, type, method, null);
   }
 }

@@ -1,15 +1,22 @@
 package io.supervised.engine;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import io.supervised.Child;
 import io.supervised.ChildSpec;
+import io.supervised.NotExecutedException;
 import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.Node;
+import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +30,23 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
   final List<SupervisedBean> beans;
+  private final Duration deadline;
+  private final boolean queriesBlock;
   private volatile @Nullable Node node;
+  private volatile @Nullable PendingStart pending;
+  private volatile @Nullable Throwable startFailure;
   private volatile boolean stopped;
   private volatile @Nullable Runnable start;
   private volatile Consumer<Node> beforeJoin = connected -> {};
 
-  NodeSlot(List<SupervisedBean> beans) {
+  NodeSlot(List<SupervisedBean> beans, Configuration configuration) {
+    ClusterOptions cluster = configuration.cluster();
+    this.deadline = configuration.calls().deadline();
+    this.queriesBlock = cluster.distributed()
+        || cluster
+            .store()
+            .filter(store -> store.isShared() && store.policy().refuses())
+            .isPresent();
     this.beans = beans;
   }
 
@@ -67,6 +85,35 @@ final class NodeSlot implements ChildReference.RouterProvider {
     start = whenNeeded;
   }
 
+  /** This thread will start the node. Until {@link #startEnded}, the calls and operations of other threads wait. */
+  void expectStart() {
+    if (pending == null) {
+      pending = PendingStart.expected();
+    }
+  }
+
+  void startBegun() {
+    pending = requireNonNullElseGet(pending, PendingStart::expected).begunHere();
+    startFailure = null;
+  }
+
+  void startFailed(Throwable cause) {
+    startFailure = cause;
+    start = null;
+  }
+
+  void startEnded() {
+    PendingStart over = pending;
+    pending = null;
+    if (over != null) {
+      over.ended().countDown();
+    }
+  }
+
+  Optional<Throwable> startFailure() {
+    return Optional.ofNullable(startFailure);
+  }
+
   /** Returns the current node without starting it. */
   Optional<Node> current() {
     return Optional.ofNullable(node);
@@ -81,12 +128,72 @@ final class NodeSlot implements ChildReference.RouterProvider {
     return current();
   }
 
+  /**
+   * Returns the node for an operation, after waiting for its start.
+   *
+   * @param operation describes it, as the subject of a sentence
+   * @throws io.supervised.NotExecutedException if the node is not running
+   */
+  Node nodeFor(String operation, Optional<Duration> within) {
+    awaitStart(operation, within.orElse(deadline));
+    return node()
+        .orElseThrow(() -> startFailure()
+            .map(cause -> notStarted(operation, cause))
+            .orElseGet(() -> EngineLog.LOG.commandWithoutNode(operation)));
+  }
+
+  /** Refuses a query of the registry on an event loop, if it may wait for a database or another node. */
+  void checkQuery(String method) {
+    if (queriesBlock) {
+      BlockingGuard.check(method);
+    }
+  }
+
+  private void awaitStart(String operation, Duration limit) {
+    PendingStart awaited = pending;
+    if (awaited != null
+        && awaited.starter() != Thread.currentThread()
+        && (awaited.begun() || start == null) // otherwise this thread performs the deferred start
+        && !awaited.await(limit)) {
+      throw EngineLog.LOG.stillStarting(operation, limit);
+    }
+  }
+
+  private static NotExecutedException notStarted(String operation, Throwable cause) {
+    return EngineLog.LOG.startFailed(operation, String.valueOf(cause.getMessage()), cause);
+  }
+
+  /** The time that a call waits for the start counts towards its deadline. */
+  @Override
+  public CallRouter routerFor(
+      String child, Class<?> type, @Nullable Method method, @Nullable Duration within) {
+    if (pending == null) {
+      return routerFor(child);
+    }
+    long begun = System.nanoTime();
+    List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
+    awaitStart(
+        describeCall(child),
+        Optional.ofNullable(within)
+            .or(() -> Optional.ofNullable(method)
+                .flatMap(called -> CallRouter.declaredDeadline(types, type, called)))
+            .orElse(deadline));
+    long waited = System.nanoTime() - begun;
+    return routerFor(child).after(waited);
+  }
+
   @Override
   public CallRouter routerFor(String child) {
     return node()
-        .orElseThrow(() -> EngineLog.LOG.callWithoutNode(
-            child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet()))
+        .orElseThrow(() -> startFailure()
+            .map(cause -> notStarted(describeCall(child), cause))
+            .orElseGet(() -> EngineLog.LOG.callWithoutNode(
+                child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet())))
         .calls(child);
+  }
+
+  private static String describeCall(String child) {
+    return "The call to child '" + child + "'";
   }
 
   /** A child by its full name. */

@@ -47,6 +47,9 @@ record ScopedEntities<T>(
 
   @Override
   public Optional<T> ifExists(String id) {
+    if (isImpossible(id)) {
+      return Optional.empty();
+    }
     ChildReference<T> child = (ChildReference<T>) child(id);
     return exists(child.fullName()) ? Optional.of(child.existingOnly().proxy()) : Optional.empty();
   }
@@ -66,7 +69,12 @@ record ScopedEntities<T>(
 
   @Override
   public boolean delete(String id) {
-    return supervisor.terminateChild(name(id));
+    return !isImpossible(id) && supervisor.terminateChild(name(id));
+  }
+
+  /** An id from a request may be any text, but null is a mistake of the application. */
+  private static boolean isImpossible(@Nullable String id) {
+    return id != null && !EntityType.isId(id);
   }
 
   @Override
@@ -80,12 +88,14 @@ record ScopedEntities<T>(
 
   @Override
   public IdPage ids(@Nullable String from, int limit) {
+    slot.checkQuery("ids");
     return read(children ->
         children.page(from, limit, (name, entry) -> entity.idOf(scope.local(name)), IdPage::new));
   }
 
   @Override
   public long count() {
+    slot.checkQuery("count");
     return read(BeanChildren::count);
   }
 
@@ -98,7 +108,7 @@ record ScopedEntities<T>(
   }
 
   private Node node() {
-    return slot.node().orElseThrow(() -> EngineLog.LOG.commandWithoutNode("The lookup of " + this));
+    return slot.nodeFor("The lookup of " + this, deadline);
   }
 
   private BeanChildren childrenOn(Node node) {

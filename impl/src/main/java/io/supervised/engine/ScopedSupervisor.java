@@ -184,8 +184,7 @@ public class ScopedSupervisor implements Supervisor {
   }
 
   private ChildOperations operations(String description) {
-    return slot.node()
-        .orElseThrow(() -> EngineLog.LOG.commandWithoutNode(description))
+    return slot.nodeFor(description, deadline)
         .operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline);
   }
 
@@ -233,42 +232,42 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public Optional<ClusterNode> nodeFor(String name) {
     String full = scope.full(name);
-    return directory().flatMap(running -> running.nodeFor(full));
+    return registry("nodeFor").flatMap(running -> running.nodeFor(full));
   }
 
   @Override
   public Optional<Responsibility> responsibleFor(String name) {
     String full = scope.full(name);
-    return directory().flatMap(running -> running.responsibleFor(full));
+    return registry("responsibleFor").flatMap(running -> running.responsibleFor(full));
   }
 
   @Override
   public boolean isMine(String name) {
     String full = scope.full(name);
-    return directory().map(running -> running.isMine(full)).orElse(false);
+    return registry("isMine").map(running -> running.isMine(full)).orElse(false);
   }
 
   @Override
   public Optional<ClusterNode> whereIs(String name) {
     String full = scope.full(name);
-    return directory().flatMap(running -> running.whereIs(full));
+    return registry("whereIs").flatMap(running -> running.whereIs(full));
   }
 
   @Override
   public Optional<ChildInfo> find(String name) {
     String full = scope.full(name);
-    return directory().flatMap(running -> running.find(full)).map(this::local);
+    return registry("find").flatMap(running -> running.find(full)).map(this::local);
   }
 
   @Override
   public Optional<ChildSpec<?>> specOf(String name) {
     String full = scope.full(name);
-    return directory().flatMap(running -> running.specification(full)).map(scope::local);
+    return registry("specOf").flatMap(running -> running.specification(full)).map(scope::local);
   }
 
   @Override
   public Optional<ChildInfo> whois(Object instance) {
-    return directory()
+    return registry("whois")
         .flatMap(running -> fullName(running, instance).filter(scope::has).flatMap(running::find))
         .map(this::local);
   }
@@ -285,7 +284,7 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public List<ChildInfo> children() {
-    return directory().map(Directory::children).orElse(List.of()).stream()
+    return registry("children").map(Directory::children).orElse(List.of()).stream()
         .filter(this::isInScope)
         .map(this::local)
         .toList();
@@ -293,7 +292,7 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public ChildPage children(@Nullable String from, int limit) {
-    return directory()
+    return registry("children")
         .map(running -> running.children(from, limit, this::isInScope))
         .map(page -> new ChildPage(page.children().stream().map(this::local).toList(), page.next()))
         .orElseGet(() -> new ChildPage(List.of(), Optional.empty()));
@@ -310,31 +309,37 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public long countChildren() {
-    return directory().map(running -> running.countChildren(this::isInScope)).orElse(0L);
+    return registry("countChildren")
+        .map(running -> running.countChildren(this::isInScope))
+        .orElse(0L);
   }
 
   @Override
   public boolean exists(String name) {
     String full = scope.full(name);
-    return directory().map(running -> running.exists(full)).orElse(false);
+    return registry("exists").map(running -> running.exists(full)).orElse(false);
   }
 
   @Override
   public boolean isPassivated(String name) {
     String full = scope.full(name);
-    return directory().map(running -> running.passivated().contains(full)).orElse(false);
+    return registry("isPassivated")
+        .map(running -> running.passivated().contains(full))
+        .orElse(false);
   }
 
   @Override
   public PassivatedPage passivatedChildren(@Nullable String from, int limit) {
-    return directory()
+    return registry("passivatedChildren")
         .map(running -> running.passivated().page(from, limit, scope))
         .orElseGet(() -> new PassivatedPage(List.of(), Optional.empty()));
   }
 
   @Override
   public long countPassivatedChildren() {
-    return directory().map(running -> running.passivated().count(scope)).orElse(0L);
+    return registry("countPassivatedChildren")
+        .map(running -> running.passivated().count(scope))
+        .orElse(0L);
   }
 
   @Override
@@ -349,6 +354,7 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public Explanation explain(String name) {
     String full = scope.full(name);
+    slot.checkQuery("explain");
     Explanation found =
         slot.node().orElseThrow(EngineLog.LOG::notRunning).explainer().explain(full);
     return new Explanation(
@@ -381,6 +387,12 @@ public class ScopedSupervisor implements Supervisor {
 
   private ChildInfo local(ChildInfo child) {
     return child.named(scope.local(child.name())).startedFrom(() -> child.spec().map(scope::local));
+  }
+
+  /** The directory, for a query that reads the registry. */
+  private Optional<Directory> registry(String method) {
+    slot.checkQuery(method);
+    return directory();
   }
 
   private Optional<Directory> directory() {

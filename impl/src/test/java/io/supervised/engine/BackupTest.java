@@ -208,7 +208,7 @@ class BackupTest {
           if (left.getAndDecrement() <= 0) {
             throw new QuorumLostException("injected");
           }
-          return node.calls(registrar);
+          return node.slot.routerFor(registrar);
         },
         SOON,
         (millis, retry) -> retry.run(),

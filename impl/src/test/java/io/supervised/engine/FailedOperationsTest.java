@@ -217,7 +217,7 @@ class FailedOperationsTest {
   }
 
   private NodeSlot slot(int number) {
-    NodeSlot slot = new NodeSlot(List.of());
+    NodeSlot slot = new NodeSlot(List.of(), Configuration.defaults());
     slot.set(node(number));
     return slot;
   }

@@ -95,7 +95,7 @@ class IsolatedNodeStateTest {
   }
 
   private Supervisor supervisor(int number) {
-    NodeSlot slot = new NodeSlot(List.of());
+    NodeSlot slot = new NodeSlot(List.of(), Configuration.defaults());
     slot.set(nodes.get(number));
     return new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
   }

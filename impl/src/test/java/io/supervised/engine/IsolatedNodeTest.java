@@ -137,7 +137,7 @@ class IsolatedNodeTest {
         IsolatedNodeTest.class.getClassLoader(),
         References.NONE,
         Subscriptions.NONE));
-    NodeSlot slot = new NodeSlot(List.of());
+    NodeSlot slot = new NodeSlot(List.of(), Configuration.defaults());
     slot.set(node);
     sites.add(new Site(
         node, new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty())));

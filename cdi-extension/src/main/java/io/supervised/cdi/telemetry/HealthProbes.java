@@ -12,6 +12,8 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class HealthProbes {
 
   private static final String NAME = "supervised";
+  private static final Pattern MESSAGE_ID = Pattern.compile("SUPV\\d{5}");
 
   private HealthProbes() {}
 
@@ -47,14 +50,20 @@ public final class HealthProbes {
     return HealthCheckResponse.named(NAME).status(node.health().live()).build();
   }
 
-  /** Problems do not change the status: all nodes would leave the load balancer at once. Messages are omitted, since probes are public. */
+  /** Problems do not change the status: all nodes would leave the load balancer at once. Messages are omitted, since probes are public; a failed start is reported by the id of its message. */
   public static HealthCheckResponse readiness(ClusterSupervisor node) {
     ProblemList problems = node.problems();
     HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME)
         .status(node.health().ready())
         .withData("problems", problems.all().size());
     problems.affectedByKind().forEach((kind, count) -> response.withData(kind, count));
+    node.startFailure().ifPresent(cause -> response.withData("start-failure", idOf(cause)));
     return response.build();
+  }
+
+  private static String idOf(Throwable failure) {
+    Matcher id = MESSAGE_ID.matcher(String.valueOf(failure.getMessage()));
+    return id.find() ? id.group() : failure.getClass().getName();
   }
 
   /**

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -14,6 +15,20 @@ interface TransactionLog extends BasicLogger {
 
   TransactionLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), TransactionLog.class, "io.supervised.cdi");
+
+  @Message(
+      id = 7040,
+      value =
+          "A method of %s returned with an open transaction, which was rolled back. Commit or roll"
+              + " back each UserTransaction in the method that begins it")
+  IllegalStateException leftOpen(String bean);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 7041,
+      value = "Cannot roll back the transaction that a method of %s left open; later calls on this"
+          + " thread may join it. Check the cause")
+  void notRolledBack(String bean, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

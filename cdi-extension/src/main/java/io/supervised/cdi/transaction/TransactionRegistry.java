@@ -41,6 +41,16 @@ final class TransactionRegistry {
     }
   }
 
+  /** False also if the runtime has the bean of a registry, but cannot create it. */
+  boolean isAvailable() {
+    try {
+      return registry().isPresent();
+    } catch (RuntimeException unusable) {
+      TransactionLog.LOG.debug("The runtime has no usable transaction registry", unusable);
+      return false;
+    }
+  }
+
   /** False also if the runtime has no registry. */
   boolean isInTransaction() {
     return registry()

@@ -166,7 +166,9 @@ class LedgerTest {
     try (LogBook log = new LogBook("io.supervised.call")) {
       Wallet wallet = wallet("keyless");
       assertThat(List.of(wallet.add(null, 1), wallet.add(null, 1))).containsExactly(1, 2);
-      assertThat(log.lines()).filteredOn(line -> line.contains("SUPV07082")).hasSize(1);
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("SUPV07082") && line.contains("Wallet.add"))
+          .hasSize(1);
     }
   }
 

@@ -30,7 +30,7 @@ public final class BlockingGuard {
     }
   }
 
-  private static boolean mayBlock() {
+  public static boolean mayBlock() {
     try {
       return IS_ALLOWED == null || (boolean) IS_ALLOWED.invoke(null);
     } catch (ReflectiveOperationException quarkusNotStarted) {

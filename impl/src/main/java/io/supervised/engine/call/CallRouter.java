@@ -11,6 +11,7 @@ import io.supervised.engine.core.NodeId;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -42,6 +43,7 @@ public final class CallRouter {
   private final CallerCounts counts;
   private final @Nullable CallIdentity key;
   private final boolean existingOnly;
+  private final long waitedNanos;
 
   CallRouter(
       ChildLocations cluster,
@@ -63,9 +65,11 @@ public final class CallRouter {
     this.counts = new CallerCounts();
     this.key = null;
     this.existingOnly = false;
+    this.waitedNanos = 0;
   }
 
-  private CallRouter(CallRouter base, @Nullable CallIdentity key, boolean existingOnly) {
+  private CallRouter(
+      CallRouter base, @Nullable CallIdentity key, boolean existingOnly, long waitedNanos) {
     this.cluster = base.cluster;
     this.local = base.local;
     this.plans = base.plans;
@@ -77,11 +81,23 @@ public final class CallRouter {
     this.counts = base.counts;
     this.key = key;
     this.existingOnly = existingOnly;
+    this.waitedNanos = waitedNanos;
   }
 
   /** Returns a router whose calls have an idempotency key, or never create their child. */
   CallRouter with(@Nullable CallIdentity identity, boolean existingOnly) {
-    return new CallRouter(this, identity, existingOnly);
+    return new CallRouter(this, identity, existingOnly, waitedNanos);
+  }
+
+  /** Returns a router for a call that has already spent part of its deadline. */
+  public CallRouter after(long nanos) {
+    return new CallRouter(this, key, existingOnly, nanos);
+  }
+
+  /** The deadline that a method declares, for a caller without a router. */
+  public static Optional<Duration> declaredDeadline(
+      List<Class<?>> beans, Class<?> type, Method method) {
+    return Optional.ofNullable(new CallPlans(beans).of(type, method).deadline());
   }
 
   /** The part of a call's context that the propagation has captured. */
@@ -383,7 +399,7 @@ public final class CallRouter {
         isLocal
             ? CallArguments.of(local.codec(), plan, arguments)
             : CallArguments.encoded(local.codec(), arguments),
-        local.clock().getAsLong(),
+        local.clock().getAsLong() - waitedNanos,
         CallOptions.nanos(timeoutOf(plan, within)),
         chain,
         identity == null ? context : identity.addTo(context),

@@ -44,6 +44,17 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
     /** Returns the router; throws a {@link io.supervised.NotExecutedException} if the node is not running. */
     CallRouter routerFor(String child);
+
+    /**
+     * Returns the router for one call, and may wait for a starting node until the call's deadline.
+     *
+     * @param method null if the receiver chooses it
+     * @param within null for the deadline of the method or the configuration
+     */
+    default CallRouter routerFor(
+        String child, Class<?> type, @Nullable Method method, @Nullable Duration within) {
+      return routerFor(child);
+    }
   }
 
   public ChildReference(StubClass<T> type, String name, RouterProvider routers) {
@@ -120,7 +131,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
       throws X {
     RecordedQuery query = Recorder.recordQuery(type, call);
     RecordedCall recorded = query.call();
-    CallRouter router = router();
+    CallRouter router = router(recorded.method());
     try {
       Object result = !query.ignoresResult() && router.returnsStage(type(), recorded.method())
           ? router.invoke(name, type(), recorded.method(), recorded.args(), within)
@@ -135,7 +146,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   public <X extends Exception> void run(Command<? super T, X> call) throws X {
     RecordedCall recorded = Recorder.record(type, call::on);
     try {
-      Object unused = router().call(name, type(), recorded.method(), recorded.args(), within);
+      Object unused =
+          router(recorded.method()).call(name, type(), recorded.method(), recorded.args(), within);
     } catch (Throwable thrown) {
       throw ChildReference.<X>asDeclared(thrown);
     }
@@ -146,7 +158,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   public <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call) {
     RecordedQuery query = unchecked(() -> Recorder.recordQuery(type, call));
     RecordedCall recorded = query.call();
-    CallRouter router = router();
+    CallRouter router = router(recorded.method());
     CompletableFuture<@Nullable Object> result = router.callAsync(
         name,
         type(),
@@ -166,15 +178,15 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @SuppressWarnings("unchecked") // the result is always null
   public CompletionStage<Void> runAsync(Command<? super T, ?> call) {
     RecordedCall recorded = unchecked(() -> Recorder.record(type, call::on));
-    CompletionStage<?> ended =
-        router().callAsync(name, type(), recorded.method(), recorded.args(), within, value -> null);
+    CompletionStage<?> ended = router(recorded.method())
+        .callAsync(name, type(), recorded.method(), recorded.args(), within, value -> null);
     return (CompletionStage<Void>) ended;
   }
 
   @Override
   public void cast(Command<? super T, ?> call) {
     RecordedCall recorded = unchecked(() -> Recorder.record(type, call::on));
-    router().cast(name, type(), recorded.method(), recorded.args(), within);
+    router(recorded.method()).cast(name, type(), recorded.method(), recorded.args(), within);
   }
 
   @Override
@@ -183,7 +195,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     if (message == null) {
       throw LedgerLog.LOG.noMessage();
     }
-    CallRouter router = router();
+    CallRouter router = router(null);
     router.cast(name, type(), receivers(router).find(message), new Object[] {message}, within);
   }
 
@@ -240,8 +252,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return new ChildReference<>(type, name, localName, routers, within, key, true);
   }
 
-  private CallRouter router() {
-    CallRouter router = routers.routerFor(name);
+  private CallRouter router(@Nullable Method method) {
+    CallRouter router = routers.routerFor(name, type(), method, within);
     return key == null && !existingOnly ? router : router.with(key, existingOnly);
   }
 
@@ -250,7 +262,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     if (key != null) {
       throw LedgerLog.LOG.invalidReceiver(toString());
     }
-    CallRouter router = router();
+    CallRouter router = router(null);
     var unused = receivers(router).find(message);
     return router.routeTo(name, type());
   }
@@ -295,7 +307,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
-      return router().invoke(name, type(), method, arguments, within);
+      return router(method).invoke(name, type(), method, arguments, within);
     }
 
     @Override

@@ -154,8 +154,9 @@ public interface EngineLog extends BasicLogger {
 
   @Message(
       id = 25,
-      value = "The node cannot listen for peers at %s: %s. Free the port, or configure a local"
-          + " address and a free port")
+      value = "The node cannot listen for peers at %s: %s. Free the port. For several nodes on one"
+          + " machine, give each its own supervised.transport.bind-address, such as 127.0.0.2;"
+          + " supervised.transport.port must be equal on all nodes")
   StartupException notListening(Address address, String reason, @Cause Throwable cause);
 
   @Message(id = 26, value = "The node could not connect to cluster '%s': %s")
@@ -205,6 +206,20 @@ public interface EngineLog extends BasicLogger {
       id = 38,
       value = "The supervisor has not started yet or has stopped. %s was not executed")
   NotExecutedException commandWithoutNode(String what);
+
+  @Message(
+      id = 7080,
+      value =
+          "%s did not run, because the node did not finish its start within the deadline of %s. Retry,"
+              + " or send requests only to a node whose readiness probe is up")
+  NotExecutedException stillStarting(
+      String what, @FormatWith(DurationText.class) Duration deadline);
+
+  @Message(
+      id = 7081,
+      value =
+          "%s did not run, because the node failed to start: %s. Correct the cause, and restart the application")
+  NotExecutedException startFailed(String what, String reason, @Cause Throwable cause);
 
   @Message(
       id = 5900,

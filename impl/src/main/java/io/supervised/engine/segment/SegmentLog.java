@@ -76,7 +76,7 @@ public interface SegmentLog extends BasicLogger {
   @Message(
       id = 1851,
       value =
-          "The state row of child '%s' cannot be read or written: %s. Check the database of supervised.store.data-source")
+          "The state row of child '%s' cannot be read or written: %s. Check the database of supervised.store.data-source, and that the method's own rows use the same JTA data source")
   SupervisedException rowFailed(String child, String cause);
 
   @Message(
