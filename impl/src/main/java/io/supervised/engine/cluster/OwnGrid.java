@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.jgroups.MergeCoordinatorPolicy;
-import io.supervised.engine.cluster.patch.DepartedOwnerInterceptor;
+import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.DiscardedRequestRetrier;
 import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
@@ -45,7 +45,7 @@ final class OwnGrid implements Grid {
     Cache<String, byte[]> cache = caches.start();
     DiscardedRequestRetrier.retryAfterMerges(
         (JGroupsTransport) cache.getAdvancedCache().getRpcManager().getTransport());
-    DepartedOwnerInterceptor.install(cache);
+    DepartedListeners.ignore(cache);
     StalledTopologyMonitor.watch(
         cache.getAdvancedCache(),
         channel.raw().getProtocolStack().findProtocol(GridMembership.class));

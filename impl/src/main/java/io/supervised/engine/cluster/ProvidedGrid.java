@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.cluster.jgroups.GroupChannel;
+import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import org.infinispan.Cache;
 import org.infinispan.factories.GlobalComponentRegistry;
@@ -80,7 +81,9 @@ final class ProvidedGrid implements Grid {
   public Cache<String, byte[]> start() {
     manager.defineConfiguration(cacheName, OwnCacheManager.cacheConfiguration(options));
     defined = true;
-    return InitialTransfer.complete(manager.getCache(cacheName));
+    Cache<String, byte[]> cache = InitialTransfer.complete(manager.getCache(cacheName));
+    DepartedListeners.ignore(cache);
+    return cache;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.infinispan.conflict.impl.InternalConflictManager;
+import org.infinispan.notifications.cachelistener.cluster.ClusterEventManager;
 import org.infinispan.partitionhandling.impl.AvailabilityStrategyContext;
 import org.infinispan.topology.CacheTopology;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 enum InterceptedMethod {
   RESOLVE_CONFLICTS(
       InternalConflictManager.class, "resolveConflicts", CacheTopology.class, Set.class),
+  SEND_EVENTS(ClusterEventManager.class, "sendEvents", Object.class),
   UPDATE_TOPOLOGY(AvailabilityStrategyContext.class, "updateCurrentTopology", List.class);
 
   private final Class<?> owner;

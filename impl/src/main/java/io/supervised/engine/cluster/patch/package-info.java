@@ -7,7 +7,7 @@
  *       {@code SocketFailureDetector}, {@code SuspectVerifier}, {@code GridMembership} and {@code UnicastCredits}. {@code DirectBundler} and
  *       {@code DirectDelivery} save thread switches.
  *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier} and {@code DiscardedRequestRetrier}.
- *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code OutdatedWriteRetrier}, {@code DepartedOwnerInterceptor},
+ *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code OutdatedWriteRetrier}, {@code DepartedListeners},
  *       {@code RemoteReader} and {@code InitialTransfer}.
  *   <li>Infinispan's data container: {@code EvictingContainer}.
  * </ul>

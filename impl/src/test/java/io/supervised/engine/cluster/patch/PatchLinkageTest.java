@@ -60,7 +60,7 @@ class PatchLinkageTest {
     for (String part : List.of(
         "conflict",
         "container",
-        "interceptors",
+        "notifications/cachelistener",
         "partitionhandling",
         "persistence/manager",
         "topology",
