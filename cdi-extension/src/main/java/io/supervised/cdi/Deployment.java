@@ -6,6 +6,7 @@ import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.context.CallContexts;
+import io.supervised.cdi.definition.AdapterBeans;
 import io.supervised.cdi.definition.Alternatives;
 import io.supervised.cdi.definition.AnnotatedPolicy;
 import io.supervised.cdi.definition.AnnotatedState;
@@ -27,6 +28,7 @@ import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.StateTypeCheck;
+import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.segment.group.GroupRules;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.spi.Annotated;
@@ -52,6 +54,7 @@ final class Deployment {
   private final Map<Class<?>, Declaration> types = new LinkedHashMap<>();
   private final Map<Class<?>, Bean<?>> beans = new LinkedHashMap<>();
   private final Alternatives alternatives = new Alternatives();
+  private final AdapterBeans valueAdapters = new AdapterBeans();
   private final List<String> problems = new ArrayList<>();
   private final ContainerAdapter adapter;
 
@@ -83,6 +86,7 @@ final class Deployment {
   /** Records an enabled bean of any kind. */
   void enabled(Bean<?> bean, Annotated annotated) {
     alternatives.see(bean, annotated);
+    valueAdapters.see(bean);
     if (annotated instanceof AnnotatedType<?> type && isSupervised(type.getJavaClass())) {
       beans.putIfAbsent(type.getJavaClass(), bean); // against synthetic ones of its archive
     }
@@ -211,14 +215,19 @@ final class Deployment {
   }
 
   /** Logs what is legal in these beans but puts their state at risk. */
-  void warn(List<SupervisedBean> configured, List<String> allowedClasses, boolean rolesEnforced) {
+  void warn(
+      List<SupervisedBean> configured,
+      List<String> allowedClasses,
+      ClassLoader loader,
+      boolean rolesEnforced) {
+    Adapters adapters = new Adapters(valueAdapters.definitions(), loader);
     AllowList allowed = AllowList.of(types(), allowedClasses);
     for (SupervisedBean bean : configured) {
       String type = bean.type().getName();
       AnnotationWarnings.log(bean.type(), rolesEnforced);
-      StateTypeCheck.warnings(bean.type(), allowed)
+      StateTypeCheck.warnings(bean.type(), allowed, adapters)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
-      StateTypeCheck.warnings(CalledMethods.of(bean.type()), allowed)
+      StateTypeCheck.warnings(CalledMethods.of(bean.type()), allowed, adapters)
           .forEach(doubt -> ExtensionLog.LOG.signatureInDoubt(type, doubt));
       bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
       if (bean.state().isPresent()
@@ -228,6 +237,10 @@ final class Deployment {
             .forEach(method -> ExtensionLog.LOG.concurrentWithTransactions(type, method));
       }
     }
+  }
+
+  AdapterBeans valueAdapters() {
+    return valueAdapters;
   }
 
   List<Bean<?>> beans() {

@@ -93,6 +93,11 @@ public final class SupervisedRuntime {
     deployment.enabled(bean, type);
   }
 
+  /** Registers any other enabled bean, which matters if it is a value adapter. */
+  public void see(Bean<?> bean) {
+    deployment.valueAdapters().see(bean);
+  }
+
   /** Registers an injection point for validation. */
   public void see(InjectionPoint point) {
     childPoints.see(point);
@@ -136,6 +141,9 @@ public final class SupervisedRuntime {
     configuration = config.withSettings(configuration);
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
+    problems.addAll(deployment.valueAdapters().define(container));
+    configuration = configuration.with(
+        configuration.calls().withAdapters(deployment.valueAdapters().definitions()));
     problems.addAll(childPoints.problems(configured));
     problems.addAll(childPoints.checkUnnamed(configured, container));
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
@@ -158,7 +166,7 @@ public final class SupervisedRuntime {
     } else if (configured.isEmpty()) {
       ExtensionLog.LOG.noBeans();
     } else {
-      deployment.warn(configured, configuration.calls().allowed(), calls.enforcesRoles());
+      deployment.warn(configured, configuration.calls().allowed(), loader, calls.enforcesRoles());
       if (!testWithoutDatabase) {
         config.logProductionGaps(configuration);
       }
@@ -209,6 +217,7 @@ public final class SupervisedRuntime {
   public void initialized() {
     dependencies.declare(requireNonNull(application), serverResources, this::stop);
     requireNonNull(calls).start();
+    deployment.valueAdapters().start();
     if (telemetry != null) {
       telemetry.begin(supervisor());
     }

@@ -20,10 +20,13 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.adapter.AdapterDefinition;
+import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.placement.UnclaimedStates;
+import io.supervised.spi.ValueAdapter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -57,6 +60,7 @@ public final class BackupCheck {
   private final List<Class<?>> types;
   private final List<String> allowed;
   private final List<String> ignored;
+  private final List<AdapterDefinition> adapters;
 
   /**
    * The result of a check that has passed.
@@ -75,7 +79,12 @@ public final class BackupCheck {
     }
   }
 
-  private BackupCheck(List<Class<?>> types, List<String> allowed, List<String> ignored) {
+  private BackupCheck(
+      List<Class<?>> types,
+      List<String> allowed,
+      List<String> ignored,
+      List<AdapterDefinition> adapters) {
+    this.adapters = adapters;
     this.types = types;
     this.allowed = allowed;
     this.ignored = ignored;
@@ -83,17 +92,32 @@ public final class BackupCheck {
 
   /** Returns a check for the application's {@code @Supervised} classes. */
   public static BackupCheck of(Class<?>... beans) {
-    return new BackupCheck(List.of(beans), List.of(), List.of());
+    return new BackupCheck(List.of(beans), List.of(), List.of(), List.of());
   }
 
   /** Returns this check with the patterns of {@code supervised.serialization.allow}. */
   public BackupCheck allowing(String... patterns) {
-    return new BackupCheck(types, List.of(patterns), ignored);
+    return new BackupCheck(types, List.of(patterns), ignored, adapters);
+  }
+
+  /**
+   * Returns this check with the application's value adapters. The built-in ones always apply.
+   *
+   * @throws IllegalArgumentException if these adapters would fail a deployment
+   */
+  public BackupCheck adapting(ValueAdapter<?, ?>... instances) {
+    List<AdapterDefinition> definitions =
+        Stream.of(instances).map(AdapterRules::define).toList();
+    List<String> errors = AdapterRules.definitionErrors(definitions);
+    if (!errors.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", errors));
+    }
+    return new BackupCheck(types, allowed, ignored, definitions);
   }
 
   /** Returns this check without the children of the beans with these names, and without the messages to them. */
   public BackupCheck ignoring(String... beans) {
-    return new BackupCheck(types, allowed, List.of(beans));
+    return new BackupCheck(types, allowed, List.of(beans), adapters);
   }
 
   /**
@@ -158,8 +182,8 @@ public final class BackupCheck {
           .withExceptions(types.stream()
               .flatMap(type -> Stream.of(annotation(type).keepOn()))
               .toList());
-      codec =
-          new Codec(classes, loader, MAX_BYTES, new ChildReferences(types, BackupCheck::detached));
+      codec = new Codec(
+          classes, adapters, loader, MAX_BYTES, new ChildReferences(types, BackupCheck::detached));
       types.forEach(this::add);
     }
 

@@ -7,9 +7,11 @@ import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.Supervised;
+import io.supervised.spi.ValueAdapter;
 import jakarta.enterprise.inject.Vetoed;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.junit.jupiter.api.Test;
 
 class BackupCheckTest {
@@ -56,6 +58,36 @@ class BackupCheckTest {
             .assertLoads(BACKUP)
             .states());
     assertThat(result.unknownFields()).isEmpty();
+  }
+
+  @Vetoed
+  @Supervised(name = "account")
+  static class Adapted {
+    @Keep
+    AtomicIntegerArray count;
+  }
+
+  @Vetoed
+  static class CountAdapter implements ValueAdapter<AtomicIntegerArray, Integer> {
+    @Override
+    public Integer toStored(AtomicIntegerArray value) {
+      return value.get(0);
+    }
+
+    @Override
+    public AtomicIntegerArray fromStored(Integer stored) {
+      return new AtomicIntegerArray(new int[] {stored});
+    }
+  }
+
+  @Test
+  void the_check_applies_the_adapters_that_it_is_given() {
+    BackupCheck check = BackupCheck.of(Counter.class, Adapted.class);
+    assertThatThrownBy(() -> check.assertLoads(BACKUP)).hasMessageContaining("SUPV02000");
+    assertThat(check.adapting(new CountAdapter()).assertLoads(BACKUP).unknownFields())
+        .isEmpty();
+    assertThatThrownBy(() -> check.adapting(new CountAdapter(), new CountAdapter()))
+        .hasMessageContaining("SUPV07304");
   }
 
   @Test

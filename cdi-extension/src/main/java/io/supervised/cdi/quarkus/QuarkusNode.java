@@ -8,6 +8,7 @@ import io.supervised.event.ClusterWide;
 import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.DataGrid;
 import io.supervised.spi.IdentitySource;
+import io.supervised.spi.ValueAdapter;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.control.RequestContextController;
@@ -56,6 +57,7 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
       Instance<ClusterSupervisor> engine,
       Instance<IdentitySource> users,
       @Any Instance<CallContextPropagator> propagators,
+      @Any Instance<ValueAdapter<?, ?>> adapters,
       @Any Instance<DataSource> dataSources,
       @DataGrid Instance<Object> dataGrid) {}
 
@@ -75,6 +77,7 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
         .filter(bean -> bean.getScope() == StubScoped.class && !isReplaced(bean))
         .sorted(Comparator.comparing(bean -> bean.getBeanClass().getName()))
         .forEach(bean -> created.see(bean, new ReflectedType<>(bean.getBeanClass())));
+    container.getBeans(Object.class, Any.Literal.INSTANCE).forEach(created::see);
     points.all().forEach(created::see);
     ClusterWideObservers.all().forEach(observer -> created.subscribe(observer, false));
     created.configure(container, loader, problems -> {

@@ -25,6 +25,8 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.adapter.Adapters;
+import io.supervised.engine.codec.mapping.CallValues;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.inject.Inject;
 import java.lang.reflect.InvocationTargetException;
@@ -126,10 +128,11 @@ class ValuePropertiesTest {
 
     Release(ClassLoader classes) {
       codec = new Codec(
-          AllowList.of(List.of(Vault.class), List.of("generated.**")),
-          classes,
-          MAX_BYTES,
-          References.NONE);
+              AllowList.of(List.of(Vault.class), List.of("generated.**")),
+              classes,
+              MAX_BYTES,
+              References.NONE)
+          .with(() -> Adapters.LEVEL, CallValues::new);
     }
 
     Release restore(Snapshot saved) throws Exception {

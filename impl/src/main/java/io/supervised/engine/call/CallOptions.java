@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.codec.adapter.AdapterDefinition;
 import java.time.Duration;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import java.util.List;
  * @param outstanding the maximum number of calls in flight from this node to one child
  * @param maxBytes the maximum size of the arguments or the result of a call
  * @param allowed patterns of classes that may be deserialized from other nodes, in addition to those in bean signatures
+ * @param adapters map foreign classes to supported ones, in calls and in everything that is stored
  * @param propagation carries the caller's context with each call
  */
 public record CallOptions(
@@ -17,6 +19,7 @@ public record CallOptions(
     int outstanding,
     int maxBytes,
     List<String> allowed,
+    List<AdapterDefinition> adapters,
     ContextPropagation propagation) {
 
   /** The cap on durations: effectively unlimited, but small enough for a nanosecond clock. */
@@ -24,16 +27,21 @@ public record CallOptions(
 
   public CallOptions {
     allowed = List.copyOf(allowed);
+    adapters = List.copyOf(adapters);
   }
 
-  /** Creates options without context propagation. */
+  /** Creates options without adapters and context propagation. */
   public CallOptions(Duration deadline, int outstanding, int maxBytes, List<String> allowed) {
-    this(deadline, outstanding, maxBytes, allowed, ContextPropagation.NONE);
+    this(deadline, outstanding, maxBytes, allowed, List.of(), ContextPropagation.NONE);
   }
 
   /** Returns a copy with another context propagation. */
   public CallOptions with(ContextPropagation other) {
-    return new CallOptions(deadline, outstanding, maxBytes, allowed, other);
+    return new CallOptions(deadline, outstanding, maxBytes, allowed, adapters, other);
+  }
+
+  public CallOptions withAdapters(List<AdapterDefinition> other) {
+    return new CallOptions(deadline, outstanding, maxBytes, allowed, other, propagation);
   }
 
   public static CallOptions defaults() {

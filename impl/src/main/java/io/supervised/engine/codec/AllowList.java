@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +26,9 @@ public final class AllowList {
   private final Set<String> archives;
   private final Set<Class<?>> exceptions;
 
+  /** The named classes whose own serial proxies are allowed. */
+  private final Set<Class<?>> proxied;
+
   private final ClassValue<Boolean> decisions = new ClassValue<>() {
     @Override
     protected Boolean computeValue(Class<?> type) {
@@ -36,7 +40,9 @@ public final class AllowList {
       Set<Class<?>> reached,
       ClassPatterns patterns,
       Set<String> archives,
-      Set<Class<?>> exceptions) {
+      Set<Class<?>> exceptions,
+      Set<Class<?>> proxied) {
+    this.proxied = proxied;
     this.reached = reached;
     this.patterns = patterns;
     this.archives = archives;
@@ -53,7 +59,11 @@ public final class AllowList {
    */
   public static AllowList of(Collection<Class<?>> supervisedTypes, List<String> patterns) {
     return new AllowList(
-        SignatureClosure.of(supervisedTypes), ClassPatterns.of(patterns), Set.of(), Set.of());
+        SignatureClosure.of(supervisedTypes),
+        ClassPatterns.of(patterns),
+        Set.of(),
+        Set.of(),
+        Set.of());
   }
 
   /**
@@ -64,7 +74,7 @@ public final class AllowList {
     Set<String> locations = supervisedTypes.stream()
         .flatMap(type -> Archives.of(type).stream())
         .collect(Collectors.toSet());
-    return new AllowList(reached, patterns, locations, exceptions);
+    return new AllowList(reached, patterns, locations, exceptions, proxied);
   }
 
   /**
@@ -75,14 +85,38 @@ public final class AllowList {
     Set<Class<?>> extended = named.stream()
         .filter(type -> !JdkTypes.isJdkClass(type))
         .collect(Collectors.toUnmodifiableSet());
-    return new AllowList(withTypes(named).reached, patterns, archives, extended);
+    return new AllowList(withTypes(named).reached, patterns, archives, extended, proxied);
   }
 
   /** Returns a copy that also allows the classes reachable from these types, as if a method declared them. */
   public AllowList withTypes(Collection<? extends Type> named) {
     Set<Class<?>> more = new HashSet<>(reached);
     more.addAll(SignatureClosure.ofNamed(named));
-    return new AllowList(Set.copyOf(more), patterns, archives, exceptions);
+    return new AllowList(Set.copyOf(more), patterns, archives, exceptions, proxied);
+  }
+
+  /** Returns a copy that also allows the serial proxies of the named classes that pass a test, and the classes reachable from those. */
+  AllowList withSerialProxies(Predicate<Class<?>> eligible) {
+    Set<Class<?>> found = reached.stream()
+        .filter(type ->
+            !JdkTypes.isAllowed(type) && SerialProxies.replacesItself(type) && eligible.test(type))
+        .collect(Collectors.toUnmodifiableSet());
+    if (found.equals(proxied)) {
+      return this;
+    }
+    return new AllowList(reached, patterns, archives, exceptions, found)
+        .withTypes(
+            found.stream().flatMap(type -> SerialProxies.of(type).stream()).toList())
+        .withSerialProxies(eligible);
+  }
+
+  /** Whether an allowed serial proxy may resolve to this class. That does not allow a stream to contain the class. */
+  boolean allowsAsResolved(Class<?> type) {
+    return proxied.stream().anyMatch(named -> named.isAssignableFrom(type));
+  }
+
+  boolean namesAny(Predicate<Class<?>> test) {
+    return reached.stream().anyMatch(test);
   }
 
   /** Whether {@link #of} accepts the text as a pattern: a class name, {@code com.acme.*} or {@code com.acme.**}. */

@@ -57,6 +57,16 @@ final class BoundedOutput extends OutputStream {
     return limit - count;
   }
 
+  int size() {
+    return count;
+  }
+
+  /** Discards what was written after so many bytes. */
+  void truncate(int size) {
+    count = size;
+    overflowed = false;
+  }
+
   byte[] toByteArray() {
     return Arrays.copyOf(bytes, count);
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.codec;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.codec.adapter.AdapterDefinition;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns arguments, results and exceptions of calls into bytes and back. Thread-safe.
  *
- * <p>Values may be serializable objects, records, optionals, child references, plain objects if the codec has a
+ * <p>Values may be serializable objects, records, optionals, child references, adapted values, plain objects if the codec has a
  * {@link FieldFormat}, and graphs of these. They arrive as copies, and references shared between the values of one call
  * stay shared. Only classes on the {@link AllowList} are written or read.
  */
@@ -44,8 +45,18 @@ public final class Codec {
    * @param references converts child references
    */
   public Codec(AllowList allowed, ClassLoader loader, int maxBytes, References references) {
+    this(allowed, List.of(), loader, maxBytes, references);
+  }
+
+  /** The same for an application with adapters. It reads adapted values, and writes them once it is given the format level. */
+  public Codec(
+      AllowList allowed,
+      List<AdapterDefinition> adapters,
+      ClassLoader loader,
+      int maxBytes,
+      References references) {
     this(
-        new CodecContext(allowed, new RecordTypes(), references, loader),
+        CodecContext.of(allowed, adapters, references, loader),
         maxBytes,
         () -> FormatGate.CURRENT,
         null);
@@ -92,7 +103,12 @@ public final class Codec {
 
   /** The same codec for a node, which writes only what the cluster's format level permits, and objects by field where it can. */
   public Codec with(FormatGate gate, Function<StateSerialization, FieldFormat> format) {
-    return new Codec(context, maxBytes, gate, format);
+    return new Codec(context.with(gate), maxBytes, gate, format);
+  }
+
+  /** Whether the objects of a class are written through an adapter. */
+  public boolean adapts(Class<?> type) {
+    return context.adapters().of(type) != null && context.adapts();
   }
 
   int maxBytes() {

@@ -27,16 +27,16 @@ interface CodecMessages {
   @Message(
       id = Message.NONE,
       value =
-          "A class of the JDK, its subclass or an inner class cannot be stored by field either. Pass only the data"
-              + " that the receiver needs, mark the field transient, or make a nested class static")
+          "A class of the JDK, its subclass or an inner class cannot be stored by field either. Add a ValueAdapter bean for it,"
+              + " pass only the data that the receiver needs, mark the field transient, or make a nested class static")
   String notByField();
 
   @Message(
       id = Message.NONE,
       value =
-          "Java serialization applies here, because the object is part of an exception or of a class with its own"
-              + " serial form. Implement Serializable in the class and all its"
-              + " superclasses, use a record, or move the object out of that class")
+          "Java serialization applies here, because the object is part of an exception, a holder of the JDK or a class with its own"
+              + " serial form. Implement Serializable in the class and all its superclasses, use a record, or move the object out of"
+              + " that class. A class without any serializable part is accepted here from format level 4")
   String insideSerialForm();
 
   @Message(
@@ -86,9 +86,17 @@ interface CodecMessages {
 
   @Message(
       id = 335,
-      value = "%s cannot be deserialized: class %s is not on the allow list. Use it in a method"
-          + " signature of the bean, or add it to supervised.serialization.allow on all nodes")
+      value =
+          "%s cannot be copied: class %s is not on the allow list. Add it to supervised.serialization.allow on all nodes,"
+              + " name the class of the value in a method signature or @Keep field, or add a ValueAdapter bean for that class")
   SerializationException notAllowed(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
+
+  @Message(
+      id = 7306,
+      value =
+          "%s cannot be serialized: a class with its own serial form writes a JSON tree as %s, which changes its numbers."
+              + " Hold the tree in a field that is not transient, or outside that class")
+  SerializationException lossyProxy(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 
   @Message(
       id = 336,

@@ -72,7 +72,7 @@ public interface EvolutionLog extends BasicLogger {
       id = 4003,
       value =
           "%s cannot be serialized: this %s is a view of another stored collection, and would be restored as a"
-              + " detached copy. Create the view where it is used, or keep a copy")
+              + " detached copy, or it shows the very same elements as one. Create the view where it is used, or keep a copy")
   SerializationException liveView(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 
   @Message(
@@ -98,9 +98,58 @@ public interface EvolutionLog extends BasicLogger {
       id = 4006,
       value =
           "%s cannot be serialized: the canonical constructor of %s changes or rejects the values of the record itself,"
-              + " so a copy would differ. Compute or convert values in a factory method instead")
+              + " so a copy would differ. Compute or convert values in a factory method instead, or add a ValueAdapter bean")
   SerializationException alteringConstructor(
       @Pos(2) @Param String typeName, @Pos(1) @Param String path);
+
+  @Message(
+      id = 7300,
+      value =
+          "%s cannot be serialized: the adapter for this %s failed: %s. Correct the value or the ValueAdapter")
+  SerializationException adapterFailed(
+      @Pos(2) @Param String typeName,
+      @Pos(1) @Param String path,
+      @Pos(3) Throwable reason,
+      @Cause Throwable cause);
+
+  @Message(
+      id = 7301,
+      value =
+          "%s cannot be serialized, because it could not be read again: %s. Correct the value or its class, or add a ValueAdapter bean")
+  SerializationException notRestorable(
+      @Param String typeName,
+      @Pos(1) @Param String path,
+      @Pos(2) String reason,
+      @Cause Throwable cause);
+
+  @Message(
+      id = 7302,
+      value =
+          "The canonical constructor of %s changes the stored component '%s'. Compute the value in a factory method instead;"
+              + " if the constructor only normalizes it, accept that with a @Migration")
+  String changedComponent(String record, String component);
+
+  @Message(
+      id = 7303,
+      value =
+          "%s cannot be serialized yet: the adapter for %s needs format level 4. Upgrade all nodes before you use this class")
+  SerializationException adapterTooEarly(
+      @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Cause Throwable cause);
+
+  @Message(
+      id = 7304,
+      value = "The value adapters %s and %s both adapt %s. Remove one, or make it an alternative")
+  String sameAdaptedType(String one, String other, String type);
+
+  @Message(id = 7305, value = "%s cannot be a value adapter, because %s")
+  String invalidAdapter(String adapter, String reason);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7307,
+      value =
+          "The built-in adapter for %s does not support this version of the library (%s). Upgrade the library, or add a ValueAdapter bean")
+  void unsupportedLibrary(String type, String reason);
 
   @Message(
       id = 370,

@@ -3,7 +3,7 @@ package io.supervised.engine.codec;
 import java.io.Serializable;
 
 /**
- * Describes a record class as the writer knows it. The reader's class may have gained or lost components, as with
+ * Describes a record or plain class as the writer knows it. The reader's class may have gained or lost components, as with
  * serializable records.
  *
  * @param type the class

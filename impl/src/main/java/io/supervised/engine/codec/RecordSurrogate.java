@@ -4,7 +4,7 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The serial form of a record that is not serializable.
+ * The serial form of a record or plain object that is not serializable.
  *
  * @param shape describes the values; shared by all records of a class within a stream
  * @param values of the components

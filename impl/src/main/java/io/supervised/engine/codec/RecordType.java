@@ -2,7 +2,6 @@ package io.supervised.engine.codec;
 
 import java.io.InvalidObjectException;
 import java.lang.reflect.Array;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -16,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shape the class and the names of its components
  * @param accessors of the components
- * @param constructor the canonical one
  */
-record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> constructor) {
+record RecordType(RecordShape shape, List<Method> accessors) {
 
   static RecordType of(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
@@ -27,9 +25,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
         Stream.of(components).map(RecordComponent::getAccessor).toList();
     // in a closed module, the later invocation reports the access error
     accessors.forEach(Method::trySetAccessible);
-    Constructor<?> constructor = canonicalConstructor(type, components);
-    constructor.trySetAccessible();
-    return new RecordType(new RecordShape(type, names), accessors, constructor);
+    return new RecordType(new RecordShape(type, names), accessors);
   }
 
   @Nullable
@@ -40,20 +36,28 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
         values[i] = accessors.get(i).invoke(instance);
       }
     } catch (ReflectiveOperationException e) {
-      throw failure("be read through its accessors", e);
+      throw failure(shape.type(), "be read through its accessors", e);
     }
     return values;
   }
 
   /** Creates a record from named component values; missing components are zero, false or null. */
   Object create(String[] names, @Nullable Object[] values) throws InvalidObjectException {
-    if (names.length != values.length) {
-      throw new InvalidObjectException(names.length + " names for " + values.length + " values");
-    }
+    List<String> stored = Arrays.asList(names);
     try {
-      return constructor.newInstance(arguments(names, values));
+      return RecordCheck.of(shape.type())
+          .construct(arguments(names, values), at -> stored.contains(shape.names()[at]));
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
-      throw failure("be constructed from the deserialized values", e);
+      throw failure(shape.type(), "be constructed from the deserialized values", e);
+    }
+  }
+
+  /** Checks a record that Java serialization has created itself, without revealing the values that it passed to the constructor. */
+  void verify(Object record) throws InvalidObjectException {
+    try {
+      RecordCheck.of(shape.type()).constructAgain(record);
+    } catch (ReflectiveOperationException e) {
+      throw failure(shape.type(), "be constructed from its own values", e);
     }
   }
 
@@ -61,7 +65,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     if (Arrays.equals(names, shape.names())) {
       return values;
     }
-    Class<?>[] types = constructor.getParameterTypes();
+    Class<?>[] types = accessors.stream().map(Method::getReturnType).toArray(Class<?>[]::new);
     @Nullable Object[] arguments = new @Nullable Object[types.length];
     for (int i = 0; i < types.length; i++) {
       int at = List.of(names).indexOf(shape.names()[i]);
@@ -70,26 +74,17 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     return arguments;
   }
 
-  private static Constructor<?> canonicalConstructor(Class<?> type, RecordComponent[] components) {
-    Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    try {
-      return type.getDeclaredConstructor(types);
-    } catch (NoSuchMethodException e) {
-      throw new AssertionError("each record has a canonical constructor", e);
-    }
-  }
-
   private static @Nullable Object defaultValue(Class<?> type) {
     return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
   }
 
-  private InvalidObjectException failure(String action, Exception reason) {
+  static InvalidObjectException failure(Class<?> type, String action, Exception reason) {
     Throwable cause =
         reason instanceof InvocationTargetException thrown && thrown.getCause() != null
             ? thrown.getCause()
             : reason;
     InvalidObjectException failure =
-        new InvalidObjectException(shape.type().getTypeName() + " cannot " + action + ": " + cause);
+        new InvalidObjectException(type.getTypeName() + " cannot " + action + ": " + cause);
     failure.initCause(cause);
     return failure;
   }

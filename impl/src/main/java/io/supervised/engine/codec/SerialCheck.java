@@ -1,11 +1,13 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.SerializationFailure.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,6 +37,9 @@ final class SerialCheck {
   private final SerializationFailure firstFailure;
   private final List<Object> withPlainSuperclass = new ArrayList<>();
   private final IdentityHashMap<Object, Boolean> complete = new IdentityHashMap<>(2);
+  private final IdentityHashMap<Object, @Nullable Object[]> replaced = new IdentityHashMap<>(2);
+  private List<Object> preamble = List.of();
+  private boolean hasForeignClass;
   private int written;
   private boolean hasReplaced;
   private int deepest;
@@ -48,6 +53,7 @@ final class SerialCheck {
   void written(Object object) {
     written++;
     Class<?> type = object.getClass();
+    hasForeignClass |= !type.isArray() && !JdkTypes.isAllowed(type);
     hasReplaced |= isCreatedLast(object) || type.getName().equals("java.util.CollSer");
     if (object instanceof Serializable
         && !(object instanceof Externalizable)
@@ -56,9 +62,28 @@ final class SerialCheck {
     }
   }
 
+  /** Records an object that is created from these parts, after they were read. */
+  void replaced(Object object, @Nullable Object[] parts) {
+    replaced.put(object, parts);
+    hasReplaced = true;
+  }
+
+  /** Records the objects that precede the values in the stream. */
+  void preamble(List<Object> objects) {
+    preamble = objects;
+  }
+
+  /** False if the stream has only those classes of the JDK that are known to read what they write. */
+  boolean hasForeignClass() {
+    return hasForeignClass;
+  }
+
   /** Reports the first fault in the values of the stream to {@code firstFailure}, and throws. */
   void verify(@Nullable Object[] values) throws IOException {
     if (hasReplaced || written > SAFE_DEPTH) {
+      for (Object early : preamble) {
+        visit(early, 1);
+      }
       for (Object value : values) {
         visit(value, 1);
       }
@@ -77,9 +102,7 @@ final class SerialCheck {
           && copy.getClass() == original.getClass()
           && !sameFields(plainSuperclasses(original.getClass()), original, copy, 0)) {
         throw firstFailure.report(
-            SerializationFailure.Kind.INHERITED,
-            original.getClass().getTypeName(),
-            candidate -> candidate == original);
+            Kind.INHERITED, original.getClass().getTypeName(), candidate -> candidate == original);
       }
     }
   }
@@ -87,24 +110,44 @@ final class SerialCheck {
   private @Nullable Object[] copy(@Nullable Object[] values) throws IOException {
     BoundedOutput bytes = new BoundedOutput(Integer.MAX_VALUE);
     try (ValueOutput out = new ValueOutput(bytes, context, firstFailure)) {
+      if (!preamble.isEmpty()) {
+        out.writePreamble(values);
+      }
       for (Object value : values) {
         out.writeObject(value);
       }
     }
-    byte[] stream = bytes.toByteArray();
-    StreamFilter filter = new StreamFilter(context.allowed(), stream.length);
-    @Nullable Object[] copies = new Object[values.length];
+    return read(bytes.toByteArray(), values.length);
+  }
+
+  /** Reads so many values as another member would, and reports its refusal to {@code firstFailure}. */
+  @Nullable
+  Object[] read(byte[] stream, int values) throws IOException {
+    StreamFilter filter = new StreamFilter(context.writable(), stream.length);
+    @Nullable Object[] copies = new Object[values];
+    Exception failure = null;
     try (ValueInput in = new ValueInput(new ByteArrayInputStream(stream), context, filter)) {
       for (int at = 0; at < copies.length; at++) {
-        copies[at] = in.readObject();
+        copies[at] = in.readValue();
       }
     } catch (IOException | ClassNotFoundException unreadable) {
-      throw filter.isTooDeep()
-          ? firstFailure.report(
-              SerializationFailure.Kind.TOO_DEEP, filter.latest(), candidate -> false)
-          : new IOException("it cannot be read back: " + unreadable, unreadable);
+      failure = unreadable;
     }
-    return copies;
+    String refused = filter.refused();
+    if (refused != null) {
+      throw firstFailure.report(
+          Kind.NOT_ALLOWED,
+          refused,
+          candidate -> candidate.getClass().getTypeName().equals(refused));
+    } else if (filter.isTooDeep()) {
+      throw firstFailure.report(Kind.TOO_DEEP, filter.latest(), candidate -> false);
+    } else if (failure == null) {
+      return copies;
+    }
+    throw failure.getCause() instanceof RecordCheck.ChangedComponentException changed
+        ? firstFailure.report(
+            Kind.ALTERED, changed.type().getTypeName(), changed.type()::isInstance)
+        : new IOException("it cannot be read back: " + failure, failure);
   }
 
   /** Follows references in the order of the stream. */
@@ -117,16 +160,15 @@ final class SerialCheck {
     }
     Boolean earlier = complete.putIfAbsent(object, false);
     if (earlier != null) {
-      if (!earlier && isCreatedLast(object)) {
+      if (!earlier && (isCreatedLast(object) || replaced.containsKey(object))) {
         throw firstFailure.report(
-            SerializationFailure.Kind.CYCLE,
-            object.getClass().getTypeName(),
-            candidate -> candidate == object);
+            Kind.CYCLE, object.getClass().getTypeName(), candidate -> candidate == object);
       }
       return;
     }
     deepest = Math.max(deepest, depth);
-    for (Object part : parts(object)) {
+    @Nullable Object[] substitutes = replaced.get(object);
+    for (Object part : substitutes == null ? parts(object) : Arrays.asList(substitutes)) {
       visit(part, depth + 1);
     }
     complete.put(object, true);
@@ -138,7 +180,8 @@ final class SerialCheck {
         || object.getClass().getName().startsWith("java.util.ImmutableCollections$");
   }
 
-  private static List<@Nullable Object> parts(Object object) {
+  /** The objects to which an object refers, in the order of a stream. */
+  static List<@Nullable Object> parts(Object object) {
     List<@Nullable Object> parts = new ArrayList<>();
     if (object instanceof Object[] array) {
       Collections.addAll(parts, array);

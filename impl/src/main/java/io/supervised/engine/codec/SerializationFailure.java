@@ -1,6 +1,7 @@
 package io.supervised.engine.codec;
 
 import static io.supervised.engine.codec.CodecMessages.MESSAGES;
+import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import java.io.IOException;
@@ -22,6 +23,9 @@ final class SerializationFailure {
     PLAIN,
     INHERITED,
     CYCLE,
+    ALTERED,
+    ADAPTER,
+    LOSSY,
     TOO_DEEP
   }
 
@@ -29,6 +33,7 @@ final class SerializationFailure {
 
   private @Nullable Finding first;
   private @Nullable IOException lastException;
+  private @Nullable Throwable adapterFailure;
 
   boolean isFound() {
     return first != null;
@@ -47,6 +52,18 @@ final class SerializationFailure {
     return new NotSerializableException(typeName);
   }
 
+  NotSerializableException reportAdapter(Object value, Throwable thrown) {
+    if (first == null) {
+      adapterFailure = thrown;
+    }
+    return report(Kind.ADAPTER, value.getClass().getTypeName(), candidate -> candidate == value);
+  }
+
+  /** Whether the refused class may be the serial proxy of an adapted one, which a {@link Preamble} avoids. */
+  boolean mayNeedPreamble() {
+    return first != null && (first.kind() == Kind.NOT_ALLOWED || first.kind() == Kind.LOSSY);
+  }
+
   /** Records an exception that is being serialized, for any reason. */
   void recordSerialized(IOException exception) {
     lastException = exception;
@@ -61,10 +78,10 @@ final class SerializationFailure {
         : exception;
   }
 
-  /** The index of the first value that contains the offending object, or {@code otherwise} if it is unknown. */
+  /** The index of a value that contains the offending object; {@code otherwise} if that one does, or if it is unknown. */
   int indexIn(@Nullable Object[] values, int otherwise) {
     Finding found = first;
-    return found == null || (found.kind() != Kind.CYCLE && found.kind() != Kind.INHERITED)
+    return found == null || ObjectPath.contains(values[otherwise], found.matcher())
         ? otherwise
         : IntStream.range(0, values.length)
             .filter(at -> ObjectPath.contains(values[at], found.matcher()))
@@ -89,6 +106,11 @@ final class SerializationFailure {
         MESSAGES.notSerializable(first.typeName(), path, MESSAGES.notByField());
       case PLAIN -> MESSAGES.notSerializable(first.typeName(), path, MESSAGES.insideSerialForm());
       case INHERITED -> MESSAGES.inherited(first.typeName(), path, MESSAGES.insideSerialForm());
+      case ALTERED -> EvolutionLog.LOG.alteringConstructor(first.typeName(), path);
+      case ADAPTER ->
+        EvolutionLog.LOG.adapterFailed(
+            first.typeName(), path, requireNonNull(adapterFailure), adapterFailure);
+      case LOSSY -> MESSAGES.lossyProxy(first.typeName(), path);
       case CYCLE -> MESSAGES.cycle(first.typeName(), path);
       case TOO_DEEP -> MESSAGES.tooDeep(first.typeName(), path, StreamFilter.MAX_DEPTH);
       case CODE -> MESSAGES.code(first.typeName(), path);

@@ -3,6 +3,8 @@ package io.supervised.engine.codec;
 import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.adapter.Adapter;
+import io.supervised.engine.codec.adapter.Adapters;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -72,6 +74,21 @@ public record StateSerialization(Codec codec) {
         .anyMatch(members::contains);
   }
 
+  /** The fields that hold the value of an object: those of the class itself come first, then those of each superclass. */
+  public static List<Field> storedFields(Class<?> type) {
+    List<Field> fields = hierarchy(type).stream()
+        .filter(at -> !isJdk(at))
+        .flatMap(at -> Stream.of(at.getDeclaredFields()))
+        .filter(SignatureClosure::isSerialized)
+        .toList();
+    return type.isRecord()
+        ? Stream.of(type.getRecordComponents())
+            .flatMap(component ->
+                fields.stream().filter(field -> field.getName().equals(component.getName())))
+            .toList()
+        : fields;
+  }
+
   /** The transient instance fields that the source of a class and its superclasses declares. */
   public static List<Field> transientFields(Class<?> type) {
     return hierarchy(type).stream()
@@ -120,6 +137,29 @@ public record StateSerialization(Codec codec) {
     return codec.context().allowed().allows(type);
   }
 
+  /** Whether all members allow a class. */
+  public boolean allowsWriting(Class<?> type) {
+    return codec.context().writable().allows(type);
+  }
+
+  public Adapters adapters() {
+    return codec.context().adapters();
+  }
+
+  /** Whether all members can read adapted values. */
+  public boolean adapts() {
+    return codec.context().adapts();
+  }
+
+  public boolean allows(Adapter adapter) {
+    return codec.context().allows(adapter);
+  }
+
+  /** Returns the form of a value once the adapter has shown that it can read it. Throws whatever the adapter throws. */
+  public @Nullable Object formOf(Adapter adapter, Object value) {
+    return codec.context().formOf(adapter, value);
+  }
+
   /** Loads a class without initializing it; empty if it is missing. */
   public Optional<Class<?>> load(String name) {
     try {
@@ -139,7 +179,7 @@ public record StateSerialization(Codec codec) {
         Reference reference = references().of(object);
         if (object instanceof RecordShape shape) {
           componentNames = shape.names(); // the codec's own array, which all frames share
-        } else if (reference == null && object != componentNames) {
+        } else if (reference == null && object != componentNames && !isAdaptedValue(object)) {
           observer.accept(object);
         }
         return reference;
@@ -150,12 +190,14 @@ public record StateSerialization(Codec codec) {
         return references().resolve(reference);
       }
     };
-    CodecContext context = new CodecContext(
-        codec.context().allowed(),
-        codec.context().records(),
-        observing,
-        codec.context().loader());
-    return new ValueWriter(context, maxBytes(), null).write(new Object[] {value}, path);
+    return new ValueWriter(codec.context().with(observing), maxBytes(), null)
+        .write(new Object[] {value}, path);
+  }
+
+  /** Whether an object is immutable, and restored by an adapter, so that it does not matter who else refers to it. */
+  private boolean isAdaptedValue(Object object) {
+    Adapter adapter = codec.context().adapterInStream(object);
+    return adapter != null && !adapter.identity().test(object);
   }
 
   /** As {@link Codec#decode}, for a frame that another release may have written: a value can be a {@link MissingClass}. */

@@ -6,6 +6,8 @@ import io.supervised.Stateful;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.base.stub.AsyncTypes;
+import io.supervised.engine.codec.adapter.Adapter;
+import io.supervised.engine.codec.adapter.Adapters;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
@@ -56,16 +58,18 @@ public final class StateTypeCheck {
       PriorityBlockingQueue.class);
 
   private final AllowList allowed;
+  private final Adapters adapters;
   private final Set<Type> seen = new HashSet<>();
   private final List<String> warnings = new ArrayList<>();
 
-  private StateTypeCheck(AllowList allowed) {
-    this.allowed = allowed;
+  private StateTypeCheck(AllowList allowed, Adapters adapters) {
+    this.allowed = allowed.withTypes(adapters.forms());
+    this.adapters = adapters;
   }
 
   /** One sentence for each such type in the state, with its path and the remedy. */
-  public static List<String> warnings(Class<?> bean, AllowList allowed) {
-    StateTypeCheck types = new StateTypeCheck(allowed);
+  public static List<String> warnings(Class<?> bean, AllowList allowed, Adapters adapters) {
+    StateTypeCheck types = new StateTypeCheck(allowed, adapters);
     SignatureClosure.ignoringMissingClasses(() -> {
       fields(bean)
           .filter(field -> field.isAnnotationPresent(Keep.class))
@@ -80,8 +84,9 @@ public final class StateTypeCheck {
   }
 
   /** The same for the parameters and results of some methods. */
-  public static List<String> warnings(Collection<Method> methods, AllowList allowed) {
-    StateTypeCheck types = new StateTypeCheck(allowed);
+  public static List<String> warnings(
+      Collection<Method> methods, AllowList allowed, Adapters adapters) {
+    StateTypeCheck types = new StateTypeCheck(allowed, adapters);
     methods.forEach(method -> SignatureClosure.ignoringMissingClasses(() -> {
       Type[] parameters = method.getGenericParameterTypes();
       for (int at = 0; at < parameters.length; at++) {
@@ -123,7 +128,10 @@ public final class StateTypeCheck {
   }
 
   private void checkClass(Class<?> type, String path) {
-    if (type.isArray()) {
+    Adapter adapter = adapters.of(type);
+    if (adapter != null) {
+      check(adapter.form(), path);
+    } else if (type.isArray()) {
       check(type.getComponentType(), path);
     } else if (type.isPrimitive()
         || type.isEnum()
@@ -145,7 +153,7 @@ public final class StateTypeCheck {
       warn(
           path,
           type,
-          "which is an inner class or extends a class of the JDK, and is not Serializable. Make it a static class that holds the data in its own fields");
+          "which is an inner class or extends a class of the JDK, and is not Serializable. Make it a static class that holds the data in its own fields, or add a ValueAdapter bean");
     } else if (!StateSerialization.hasCustomForm(type)) {
       checkFields(type, path);
     }
@@ -180,18 +188,18 @@ public final class StateTypeCheck {
       warn(
           path,
           type,
-          "which cannot be serialized. Use plain data instead, such as a record, a list or a string, or mark the field transient");
+          "which cannot be serialized. Add a ValueAdapter bean, use plain data such as a record, a list or a string, or mark the field transient");
     }
   }
 
   private void checkAbstract(Class<?> type, String path) {
     if (type.isSealed()) {
       Stream.of(type.getPermittedSubclasses()).forEach(subclass -> check(subclass, path));
-    } else if (!allowed.mayAllowSubclassOf(type)) {
+    } else if (!allowed.mayAllowSubclassOf(type) && !adapters.hasSubtypeOf(type)) {
       warn(
           path,
           type,
-          "of which no implementation is known to be allowed. Seal it, or list them in supervised.serialization.allow");
+          "of which no implementation is known to be allowed. Seal it, list them in supervised.serialization.allow, or add a ValueAdapter bean");
     }
   }
 

@@ -37,7 +37,7 @@ class StoredValueInput extends ValueInput {
   @Nullable
   Object readValue() throws IOException {
     try {
-      return readObject();
+      return readAfterPreamble();
     } catch (ClassNotFoundException missing) {
       return new StateSerialization.MissingClass(String.valueOf(missing.getMessage()));
     }
@@ -96,6 +96,8 @@ class StoredValueInput extends ValueInput {
           type,
           names,
           Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList());
+    } else if (PlainType.covers(type)) {
+      compare(type, names, PlainType.of(type).names());
     }
     return new RecordShape(type, names.toArray(String[]::new));
   }

@@ -43,7 +43,7 @@ final class StreamFilter implements ObjectInputFilter {
       resolved = null;
       return Status.ALLOWED;
     }
-    if (!allowed.allows(type) && !Surrogates.isSurrogate(type)) {
+    if (!allowed.allows(type) && !Surrogates.isSurrogate(type) && !allowed.allowsAsResolved(type)) {
       refuse(type.getTypeName());
       return Status.REJECTED;
     }
@@ -57,6 +57,11 @@ final class StreamFilter implements ObjectInputFilter {
    */
   void resolvedTo(Class<?> type) {
     resolved = type;
+  }
+
+  /** Whether a class passes this filter only as the result of a serial proxy. Java applies the same check to results and content. */
+  boolean isOnlyResolvable(Class<?> type) {
+    return !allowed.allows(type) && allowed.allowsAsResolved(type);
   }
 
   /** Records a refused class; only the first one is retained. */

@@ -17,6 +17,8 @@ final class Surrogates {
           RecordShape.class,
           OptionalSurrogate.class,
           CauseSurrogate.class,
+          AdaptedSurrogate.class,
+          Preamble.class,
           References.Reference.class)
       .collect(Collectors.toUnmodifiableMap(Class::getName, Function.identity()));
 

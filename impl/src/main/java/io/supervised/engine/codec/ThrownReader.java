@@ -108,7 +108,7 @@ final class ThrownReader {
     try (ValueInput in = stored
         ? new StoredThrownInput(bytes, context, filter, links.cause())
         : new ThrownInput(bytes, context, filter, links.cause())) {
-      Object read = in.readObject();
+      Object read = in.readAfterPreamble();
       if (read instanceof Map<?, ?> description && adapter != null) {
         read = adapter.rebuild(description, message, links.cause(), context.loader());
       } else if (read instanceof Throwable thrown && bytes.available() > 0 && adapter != null) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.codec;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -127,6 +128,10 @@ final class ThrownWriter {
     /** The serialized form, or no bytes if there is none or it is too large. */
     private byte[] serialized(Throwable thrown, ThrownParts parts) {
       byte[] form = adapted(thrown, parts, serialize(List.of(thrown), parts, serializedBytes));
+      if (form.length == 0 && thrown instanceof SQLException driverSpecific) {
+        form =
+            serialize(List.of(SqlExceptions.standardCopy(driverSpecific)), parts, serializedBytes);
+      }
       serializedBytes -= form.length;
       return form;
     }
@@ -156,20 +161,30 @@ final class ThrownWriter {
     }
 
     private byte[] serialize(List<?> values, ThrownParts parts, int limit) {
+      return serialize(values, parts, limit, false);
+    }
+
+    private byte[] serialize(List<?> values, ThrownParts parts, int limit, boolean withPreamble) {
       SerializationFailure firstFailure = new SerializationFailure();
       BoundedOutput form = new BoundedOutput(limit);
+      boolean complete = true;
       try (ThrownOutput stream = new ThrownOutput(form, context, firstFailure, parts)) {
+        if (withPreamble) {
+          stream.writePreamble(values.toArray());
+        }
         for (Object value : values) {
           stream.writeObject(value);
         }
         stream.verify(values.toArray());
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
-        return new byte[0];
+        complete = false;
       }
-      if (firstFailure.isFound() || form.hasOverflowed()) {
-        return new byte[0];
+      if (!withPreamble && firstFailure.mayNeedPreamble() && context.adapts()) {
+        return serialize(values, parts, limit, true);
       }
-      return form.toByteArray();
+      return complete && !firstFailure.isFound() && !form.hasOverflowed()
+          ? form.toByteArray()
+          : new byte[0];
     }
   }
 

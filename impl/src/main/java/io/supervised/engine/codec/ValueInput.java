@@ -1,9 +1,12 @@
 package io.supervised.engine.codec;
 
 import io.supervised.engine.codec.References.Reference;
+import io.supervised.engine.codec.adapter.Adapter;
+import io.supervised.engine.codec.tree.AdaptedShapes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InvalidClassException;
+import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
 import java.util.Map;
@@ -37,6 +40,22 @@ class ValueInput extends ObjectInputStream {
 
   @Nullable
   Object readValue() throws IOException, ClassNotFoundException {
+    return readAfterPreamble();
+  }
+
+  /** Reads the next value. If a {@link Preamble} precedes it, a missing class there becomes an error of the values that need it. */
+  final @Nullable Object readAfterPreamble() throws IOException, ClassNotFoundException {
+    Object first = readObject();
+    if (!(first instanceof Preamble preamble)) {
+      return first;
+    }
+    for (int left = preamble.objects(); left > 0; left--) {
+      try {
+        var unused = readObject();
+      } catch (ClassNotFoundException reportedWithEachReference) {
+        // The stream has skipped the object, and continues.
+      }
+    }
     return readObject();
   }
 
@@ -44,7 +63,12 @@ class ValueInput extends ObjectInputStream {
   protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
     String name = description.getName();
     Class<?> known = PRIMITIVES.containsKey(name) ? PRIMITIVES.get(name) : Surrogates.find(name);
-    return known == null ? Class.forName(name, false, context.loader()) : known;
+    Class<?> type = known == null ? Class.forName(name, false, context.loader()) : known;
+    if (filter.isOnlyResolvable(type)) {
+      filter.refuse(name);
+      throw new ClassNotFoundException(name);
+    }
+    return type;
   }
 
   @Override
@@ -59,9 +83,31 @@ class ValueInput extends ObjectInputStream {
     if (object instanceof OptionalSurrogate surrogate) {
       return surrogate.original();
     } else if (object instanceof RecordSurrogate surrogate) {
-      return record(surrogate.shape(), surrogate.values());
+      return create(surrogate.shape(), surrogate.values());
+    } else if (object instanceof AdaptedSurrogate surrogate) {
+      return adapted(surrogate);
+    } else if (object instanceof Reference reference) {
+      return resolved(reference);
+    } else if (object instanceof Record && RecordCheck.of(object.getClass()).isNeeded()) {
+      context.records().get(object.getClass()).verify(object);
     }
-    return object instanceof Reference reference ? resolved(reference) : object;
+    return object;
+  }
+
+  private @Nullable Object adapted(AdaptedSurrogate surrogate) throws IOException {
+    Adapter adapter = context.adapters().named(surrogate.adapter());
+    String typeName = AdaptedShapes.className(surrogate.adapter());
+    if (adapter == null) {
+      throw new InvalidClassException(typeName, "no adapter on this node");
+    } else if (!context.allows(adapter)) {
+      filter.refuse(typeName);
+      throw new InvalidClassException(typeName, "not allowed");
+    }
+    Object value = adapter.fromForm().apply(surrogate.form());
+    if (value != null) {
+      filter.resolvedTo(value.getClass());
+    }
+    return value;
   }
 
   private Object resolved(Reference reference) throws IOException {
@@ -74,12 +120,17 @@ class ValueInput extends ObjectInputStream {
     return resolved;
   }
 
-  private Object record(RecordShape shape, @Nullable Object[] values) throws IOException {
+  private Object create(RecordShape shape, @Nullable Object[] values) throws IOException {
     Class<?> type = shape.type();
-    if (!type.isRecord() || !context.allowed().allows(type)) {
+    if (!context.allowed().allows(type) || !(type.isRecord() || PlainType.covers(type))) {
       filter.refuse(type.getTypeName());
-      throw new InvalidClassException(type.getTypeName(), "not an allowed record");
+      throw new InvalidClassException(type.getTypeName(), "not an allowed record or plain class");
+    } else if (shape.names().length != values.length) {
+      throw new InvalidObjectException(
+          shape.names().length + " names for " + values.length + " values");
     }
-    return context.records().get(type).create(shape.names(), values);
+    return type.isRecord()
+        ? context.records().get(type).create(shape.names(), values)
+        : PlainType.of(type).create(shape.names(), values);
   }
 }

@@ -26,7 +26,7 @@ final class ValueWriter {
     BoundedOutput bytes = new BoundedOutput(maxBytes);
     BitSet objects = writeShortForms(values, label, bytes);
     if (!objects.isEmpty() && !writeByField(values, objects, label, bytes)) {
-      writeObjects(values, objects, label, bytes);
+      writeObjects(values, objects, label, bytes, false);
     }
     return bytes.toByteArray();
   }
@@ -92,20 +92,32 @@ final class ValueWriter {
   }
 
   private void writeObjects(
-      @Nullable Object[] values, BitSet objects, String label, BoundedOutput bytes) {
+      @Nullable Object[] values,
+      BitSet objects,
+      String label,
+      BoundedOutput bytes,
+      boolean withPreamble) {
+    int size = bytes.size();
     SerializationFailure firstFailure = new SerializationFailure();
     int at = objects.nextSetBit(0);
     Throwable failure = null;
     try (ValueOutput out = new ValueOutput(bytes, context, firstFailure)) {
+      if (withPreamble) {
+        out.writePreamble(values);
+      }
       for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
         at = next;
         out.writeObject(values[at]);
       }
       out.verify(values);
+      out.readBack(objects.cardinality());
     } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
       failure = e;
     }
-    if (failure != null || firstFailure.isFound() || bytes.hasOverflowed()) {
+    if (!withPreamble && firstFailure.mayNeedPreamble() && context.adapts()) {
+      bytes.truncate(size);
+      writeObjects(values, objects, label, bytes, true);
+    } else if (failure != null || firstFailure.isFound() || bytes.hasOverflowed()) {
       at = firstFailure.indexIn(values, at);
       String start = ObjectPath.start(label, at, values.length);
       IOException abortCause = firstFailure.abortCause(values);

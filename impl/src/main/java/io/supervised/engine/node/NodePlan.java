@@ -86,6 +86,7 @@ public record NodePlan(
                 .withExceptionsInArchivesOf(types)
                 .withExceptions(kept)
                 .withTypes(further),
+            options.adapters(),
             loader,
             maxBytes,
             references)

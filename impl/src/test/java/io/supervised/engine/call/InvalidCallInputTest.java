@@ -166,7 +166,7 @@ class InvalidCallInputTest {
     both().forEach(target -> {
       assertThatThrownBy(() -> target.run(child -> child.take(new Unreadable())))
           .isInstanceOfAny(SerializationException.class, NotExecutedException.class)
-          .hasMessageContaining("SUPV00337");
+          .hasMessageContaining("SUPV00334");
       the_same_instance_still_responds();
     });
   }

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The instructions of one method, read from its class file (JVMS, chapter 4). */
-final class MethodCode {
+public final class MethodCode {
 
   /** The size of a constant by its tag, without the tag and any text. */
   private static final String CONSTANT_SIZES = "020448822444400324422";
@@ -31,7 +33,7 @@ final class MethodCode {
   }
 
   /** Finds a method by name and descriptor; empty if its class file is unavailable, or has no code for it. */
-  static Optional<MethodCode> of(Class<?> owner, String signature) {
+  public static Optional<MethodCode> of(Class<?> owner, String signature) {
     try (InputStream in =
         owner.getResourceAsStream("/" + owner.getName().replace('.', '/') + ".class")) {
       return in == null
@@ -81,7 +83,7 @@ final class MethodCode {
         file.array(), constants[index] + 3, file.getChar(constants[index] + 1), UTF_8);
   }
 
-  int length() {
+  public int length() {
     return file.getInt(start - 4);
   }
 
@@ -90,7 +92,7 @@ final class MethodCode {
     return branches;
   }
 
-  int byteAt(int position) {
+  public int byteAt(int position) {
     return Byte.toUnsignedInt(file.get(start + position));
   }
 
@@ -99,7 +101,7 @@ final class MethodCode {
   }
 
   /** The method that an instruction invokes, as in {@code java/util/List.size()I}; empty for any other bytes. */
-  String invoked(int position) {
+  public String invoked(int position) {
     int index = file.getChar(start + position + 1);
     if (byteAt(position) < 0xb6 || byteAt(position) > 0xb9 || index >= constants.length) {
       return "";
@@ -108,8 +110,24 @@ final class MethodCode {
     if (file.get(method) != 10 && file.get(method) != 11) {
       return "";
     }
-    int owner = constants[file.getChar(method + 1)];
-    int signature = constants[file.getChar(method + 3)];
+    return member(method);
+  }
+
+  /** The field that a field instruction accesses, as in {@code java/awt/Point.xI}. */
+  public String accessed(int position) {
+    return member(constants[file.getChar(start + position + 1)]);
+  }
+
+  /** The binary names of all classes that the method's class uses or declares. */
+  public Stream<String> mentionedClasses() {
+    return IntStream.of(constants)
+        .filter(constant -> constant > 0 && file.get(constant) == 7)
+        .mapToObj(constant -> text(file.getChar(constant + 1)).replace('/', '.'));
+  }
+
+  private String member(int constant) {
+    int owner = constants[file.getChar(constant + 1)];
+    int signature = constants[file.getChar(constant + 3)];
     return text(file.getChar(owner + 1)) + "." + text(file.getChar(signature + 1))
         + text(file.getChar(signature + 3));
   }

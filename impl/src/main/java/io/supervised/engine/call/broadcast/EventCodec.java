@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.core.Member;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -44,12 +44,13 @@ final class EventCodec {
   private final Map<Long, FlatRecord> byFingerprint = new HashMap<>();
   private final Set<Class<?>> accepted = ConcurrentHashMap.newKeySet();
 
-  private record FlatRecord(long fingerprint, Constructor<?> constructor, List<Field> fields) {}
+  private record FlatRecord(
+      long fingerprint, Class<?> type, RecordCheck check, List<Field> fields) {}
 
   EventCodec(Codec codec, Collection<Type> types) {
     this.codec = codec;
     types.stream().flatMap(EventCodec::flatRecords).forEach(flat -> {
-      byClass.put(flat.constructor().getDeclaringClass(), flat);
+      byClass.put(flat.type(), flat);
       byFingerprint.put(flat.fingerprint(), flat);
     });
   }
@@ -97,11 +98,9 @@ final class EventCodec {
           .flatMap(Stream::of)
           .forEach(constant -> signature.append(',').append(((Enum<?>) constant).name()));
     }
-    Constructor<?> canonical =
-        type.getDeclaredConstructor(fields.stream().map(Field::getType).toArray(Class<?>[]::new));
-    canonical.setAccessible(true);
+
     UUID hash = UUID.nameUUIDFromBytes(signature.toString().getBytes(UTF_8));
-    return new FlatRecord(hash.getMostSignificantBits(), canonical, fields);
+    return new FlatRecord(hash.getMostSignificantBits(), type, RecordCheck.of(type), fields);
   }
 
   /** The records that all these members can read in the short form. */
@@ -118,22 +117,31 @@ final class EventCodec {
     FlatRecord flat = byClass.get(event.getClass());
     if (flat == null
         || !shared.contains(event.getClass())
-        || !accepted.contains(event.getClass())) {
-      byte[] full = codec.encode(new Object[] {event}, LABEL);
-      accepted.add(event.getClass());
-      return full;
+        || !accepted.contains(event.getClass())
+        || codec.adapts(event.getClass())) {
+      return encodeInFull(event);
     }
-    @Nullable Object[] values = new @Nullable Object[1 + flat.fields().size()];
+    @Nullable Object[] components = new @Nullable Object[flat.fields().size()];
+    @Nullable Object[] values = new @Nullable Object[1 + components.length];
     values[0] = flat.fingerprint();
     try {
       for (int i = 1; i < values.length; i++) {
         Object value = flat.fields().get(i - 1).get(event);
+        components[i - 1] = value;
         values[i] = value instanceof Enum<?> constant ? constant.ordinal() : value;
       }
     } catch (IllegalAccessException impossible) {
       throw new LinkageError("the fields are accessible", impossible);
     }
-    return codec.encode(values, LABEL);
+    return flat.check().isNeeded() && !flat.check().restores(components)
+        ? encodeInFull(event)
+        : codec.encode(values, LABEL);
+  }
+
+  private byte[] encodeInFull(Object event) {
+    byte[] full = codec.encode(new Object[] {event}, LABEL);
+    accepted.add(event.getClass());
+    return full;
   }
 
   Object decode(byte[] payload) throws ReflectiveOperationException {
@@ -152,6 +160,6 @@ final class EventCodec {
         components[i] = type.getEnumConstants()[ordinal];
       }
     }
-    return flat.constructor().newInstance(components);
+    return flat.check().construct(components, at -> true);
   }
 }

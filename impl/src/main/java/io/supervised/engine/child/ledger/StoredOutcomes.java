@@ -31,6 +31,18 @@ public record StoredOutcomes(StoredValues values, Codec codec) {
 
   /** Whether a call repeats the request of a receipt, by the rules of the receipt's version. */
   public boolean repeats(Receipt receipt, Method method, @Nullable Object[] arguments) {
+    if (matches(values, receipt, method, arguments)) {
+      return true;
+    }
+    try {
+      return matches(values.withoutAdapters(), receipt, method, arguments);
+    } catch (SerializationException needsAdapter) {
+      return false;
+    }
+  }
+
+  private static boolean matches(
+      StoredValues values, Receipt receipt, Method method, @Nullable Object[] arguments) {
     return isVersion2(receipt)
         ? values.exactFingerprints(method, arguments).contains(receipt.check())
         : values.fingerprint(method, arguments) == receipt.check();

@@ -7,7 +7,9 @@ import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.mapping.CallValues;
 import io.supervised.engine.codec.mapping.DeclaredType;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.mapping.TreeBinder;
@@ -136,6 +138,14 @@ public final class StoredValues {
             .map(type -> names.stable(type.getName()))
             .toList());
     return overloaded.contains(method.getName()) ? List.of(typed, plain) : List.of(plain, typed);
+  }
+
+  /** The same values as they were written before the cluster had adapters, which gave some arguments another fingerprint. */
+  StoredValues withoutAdapters() {
+    return new StoredValues(
+        bean.raw(),
+        serialization.codec().with(() -> Adapters.LEVEL - 1, CallValues::new),
+        differences);
   }
 
   public Object readResult(Method method, byte[] stored) {

@@ -39,7 +39,7 @@ final class StateEncoder {
     return !sections.isEmpty();
   }
 
-  /** Format 2 or 3. The size never decides how a value is stored, only whether it is. */
+  /** Format 2 or later. The size never decides how a value is stored, only whether it is. */
   byte[] encode(Shape root, @Nullable Object[] values, Codec codec) {
     StateSerialization serialization = new StateSerialization(codec);
     try {

@@ -2,6 +2,8 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.codec.Allocator;
+import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
@@ -13,16 +15,12 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,27 +37,29 @@ final class ClassModel {
   /** Whether every object is created by {@link #constructor}, and not as by Java serialization. */
   private final boolean constructed;
 
-  private volatile @Nullable Constructor<?> allocator;
-  private volatile boolean constructorChecked;
+  private final Allocator allocator;
+  private final @Nullable RecordCheck recordCheck;
+  private final boolean hasTransientFields;
+  private final boolean unchangeable;
+  private volatile boolean constructorWorks;
 
   /** With {@code stored}, the shape records the initial collections, so that a later release can detect that it has changed them. */
   ClassModel(Class<?> type, boolean stored) {
     this.type = type;
-    this.fields = type.isEnum() ? List.of() : storedFields(type);
+    this.fields = type.isEnum() ? List.of() : StateSerialization.storedFields(type);
+    this.allocator = new Allocator(type);
     this.serialFields = (int) fields.stream()
         .filter(field -> isSerializable(field.getDeclaringClass()) == isSerializable(type))
         .count();
     boolean byField =
         StateSerialization.isByField(type) && fields.stream().allMatch(Field::trySetAccessible);
-    Class<?>[] parameters = type.isRecord()
-        ? fields.stream().map(Field::getType).toArray(Class<?>[]::new)
-        : new Class<?>[0];
-    constructor = byField
-        ? constructor(type, parameters).filter(Constructor::trySetAccessible).orElse(null)
-        : null;
+    recordCheck = byField && type.isRecord() ? RecordCheck.of(type) : null;
+    constructor = byField && !type.isRecord() ? Allocator.defaultConstructor(type) : null;
+    hasTransientFields = byField && !StateSerialization.transientFields(type).isEmpty();
     // In a call, a serializable class keeps the rule of Java serialization, on which programs rely.
-    boolean hasTransient =
-        byField && stored && !StateSerialization.transientFields(type).isEmpty();
+    unchangeable =
+        byField && !hasTransientFields && fields.stream().allMatch(ClassModel::isConstant);
+    boolean hasTransient = stored && hasTransientFields;
     boolean hasCollections =
         byField && stored && fields.stream().map(Field::getType).anyMatch(ClassModel::isContainer);
     Object sample = hasCollections || (hasTransient && isSerializable(type)) ? sample() : null;
@@ -77,16 +77,10 @@ final class ClassModel {
     }
   }
 
-  private static Optional<Constructor<?>> constructor(Class<?> type, Class<?>... parameters) {
-    return Stream.of(type.getDeclaredConstructors())
-        .filter(each -> Arrays.equals(each.getParameterTypes(), parameters))
-        .findFirst();
-  }
-
   /** A new object; null if the class has no usable constructor without parameters. */
   private @Nullable Object sample() {
     try {
-      return constructor == null || type.isRecord() ? null : constructor.newInstance();
+      return constructor == null ? null : constructor.newInstance();
     } catch (ReflectiveOperationException notMeantToBeCalled) {
       return null;
     }
@@ -109,21 +103,6 @@ final class ClassModel {
     } catch (NoSuchFieldException impossible) {
       throw new IllegalStateException(impossible);
     }
-  }
-
-  /** The fields of the class itself come first, then those of each superclass. */
-  static List<Field> storedFields(Class<?> type) {
-    if (type.isRecord()) {
-      return Stream.of(type.getRecordComponents())
-          .map(component -> field(type, component.getName()))
-          .toList();
-    }
-    return StateSerialization.hierarchy(type).stream()
-        .filter(at -> !StateSerialization.isJdk(at))
-        .flatMap(at -> Stream.of(at.getDeclaredFields()))
-        .filter(field ->
-            !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()))
-        .toList();
   }
 
   private List<Name> names(@Nullable Object sample) {
@@ -219,68 +198,66 @@ final class ClassModel {
    * @param needsDefaults whether some fields have no stored value, and so keep that of the constructor without parameters
    */
   Object allocate(boolean needsDefaults) throws ReflectiveOperationException {
-    Object singleton = fields.isEmpty() ? KotlinTypes.singleton(type) : null;
+    Object singleton = fields.isEmpty() ? Allocator.singleton(type) : null;
     if (singleton != null) {
       return singleton;
     } else if (constructor != null && (needsDefaults || constructed)) {
       return constructor.newInstance();
     }
-    Constructor<?> known = allocator;
-    if (known == null) {
-      // By reflection, because javac warns of each mention.
-      Class<?> factory = Class.forName("sun.reflect.ReflectionFactory", true, null);
-      Class<?> base = StateSerialization.hierarchy(type).stream()
-          .filter(at -> isSerializable(type) && !isSerializable(at))
-          .findFirst()
-          .filter(at -> constructor(at).isPresent())
-          .orElse(Object.class);
-      known = (Constructor<?>) factory
-          .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-          .invoke(
-              factory.getMethod("getReflectionFactory").invoke(null),
-              type,
-              base.getDeclaredConstructor());
-      allocator = known;
+    return allocator.allocate();
+  }
+
+  /** Whether {@link #allocate} would run a constructor that throws. Runs it until it has succeeded once. */
+  boolean failsToAllocate() {
+    if (constructorWorks || constructor == null || !constructed) {
+      return false;
     }
-    return known.newInstance();
+    constructorWorks = sample() != null;
+    return !constructorWorks;
+  }
+
+  private static boolean isConstant(Field field) {
+    ValueType value = ValueType.forClass(field.getType());
+    return Modifier.isFinal(field.getModifiers())
+        && (field.getType().isPrimitive()
+            || field.getType().isEnum()
+            || (value != null && !value.mutable()));
+  }
+
+  /** Whether the declarations of the fields show that an object cannot change. */
+  boolean isUnchangeable() {
+    return unchangeable;
+  }
+
+  boolean hasTransientFields() {
+    return hasTransientFields;
+  }
+
+  /** The check for a record whose constructor could change or reject its own values; null for any other class. */
+  @Nullable
+  RecordCheck neededCheck() {
+    return recordCheck != null && recordCheck.isNeeded() ? recordCheck : null;
   }
 
   /**
-   * Whether this is a record whose constructor would change these components again when it is restored. Tests only until one object
-   * has passed, and never passes a mutable component, which the constructor could modify.
+   * Creates a record from values by component index. A new component is zero or null, or empty if the constructor refuses null.
+   *
+   * @param edited whether the constructor may normalize the values, which an operator or a migration has supplied
    */
-  boolean altersComponents(@Nullable Object[] components) {
-    if (constructorChecked || !type.isRecord() || constructor == null) {
-      return false;
-    }
+  Object construct(Map<Integer, @Nullable Object> values, boolean edited)
+      throws ReflectiveOperationException {
     try {
-      if (Stream.of(components).allMatch(ValueType::isImmutable)) {
-        Object again = constructor.newInstance(components);
-        if (!IntStream.range(0, components.length)
-            .allMatch(at -> Objects.equals(components[at], get(at, again)))) {
-          return true;
-        }
-      }
-    } catch (ReflectiveOperationException rejectsItsOwnValues) {
-      return true;
-    }
-    constructorChecked = true;
-    return false;
-  }
-
-  /** Creates a record from values by component index. A new component is zero or null, or empty if the constructor refuses null. */
-  Object construct(Map<Integer, @Nullable Object> values) throws ReflectiveOperationException {
-    try {
-      return construct(values, false);
+      return construct(values, edited, false);
     } catch (InvocationTargetException refused) {
       if (values.size() == fields.size()) {
         throw refused;
       }
-      return construct(values, true);
+      return construct(values, edited, true);
     }
   }
 
-  private Object construct(Map<Integer, @Nullable Object> values, boolean emptyCollections)
+  private Object construct(
+      Map<Integer, @Nullable Object> values, boolean edited, boolean emptyCollections)
       throws ReflectiveOperationException {
     @Nullable Object[] arguments = new Object[fields.size()];
     for (int at = 0; at < arguments.length; at++) {
@@ -288,7 +265,12 @@ final class ClassModel {
           ? values.get(at)
           : initialValue(fields.get(at).getType(), emptyCollections);
     }
-    return requireNonNull(constructor).newInstance(arguments);
+    RecordCheck check = requireNonNull(recordCheck);
+    Object record = check.construct(arguments, at -> !edited && values.containsKey(at));
+    if (edited) {
+      check.constructAgain(record);
+    }
+    return record;
   }
 
   private static @Nullable Object initialValue(Class<?> type, boolean emptyCollections) {

@@ -33,6 +33,19 @@ final class ContainerBinder {
     refills.forEach(Runnable::run);
   }
 
+  /** Checks at the end that a set or map which cannot be filled again still finds its keys. */
+  void checkHashesLater(Object frozen, TreeNode node, FieldPath at) {
+    Collection<?> keys = frozen instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) frozen;
+    refills.add(() -> {
+      if (!new ArrayList<>(keys).stream().allMatch(keys::contains)) {
+        throw MismatchException.at(
+            at,
+            "holds " + node.type()
+                + " with elements whose hash codes depend on a cycle through it");
+      }
+    });
+  }
+
   /** Whether an object is an immutable set or map, which cannot be filled again. */
   static boolean isHashedOnce(@Nullable Object object) {
     ContainerType type =
@@ -139,10 +152,14 @@ final class ContainerBinder {
       if (freeze != null) {
         fill(fixed);
         Object frozen = frozen(freeze);
-        refills.add(() -> checkHashes(frozen, fixed));
+        checkHashesLater(frozen, node, fixed);
         return frozen;
       }
       refills.add(() -> fill(fixed));
+      if (binder.isInsideForm()) { // an adapter copies the content now, and would not notice a gap
+        fill(fixed);
+        return container;
+      }
       try {
         ContainerType.fill(container, elements); // the constructor of a record may copy it
       } catch (RuntimeException incompleteElement) {
@@ -159,23 +176,18 @@ final class ContainerBinder {
 
     /** Where an earlier release has stored a child twice, a set keeps it once, and a map keeps both entries, whose values may differ. */
     private void fill(FieldPath at) {
+
       if (ContainerType.fill(container, elements)) {
         return;
       }
       repeatsChild = StubEquality.byIdentity(() -> ContainerType.fill(container, elements));
       if (!repeatsChild) {
-        throw new MismatchException("'" + at + "' holds " + node.type() + " with elements that "
-            + container.getClass().getName() + " would drop as duplicates in this release");
+        throw MismatchException.at(
+            at,
+            "holds " + node.type() + " with elements that "
+                + container.getClass().getName() + " would drop as duplicates in this release");
       } else if (container instanceof Set) {
         ContainerType.fill(container, elements);
-      }
-    }
-
-    private void checkHashes(Object frozen, FieldPath at) {
-      Collection<?> keys = frozen instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) frozen;
-      if (!new ArrayList<>(keys).stream().allMatch(keys::contains)) {
-        throw new MismatchException("'" + at + "' holds " + node.type()
-            + " with elements whose hash codes depend on a cycle through it");
       }
     }
   }

@@ -191,6 +191,15 @@ record ContainerType(
         : type;
   }
 
+  static boolean hasSubtypeOf(Class<?> type) {
+    return BY_CLASS.keySet().stream().anyMatch(type::isAssignableFrom);
+  }
+
+  /** Whether nothing can change the content of a container. A list from {@code Arrays.asList} has only a fixed size. */
+  boolean isImmutable() {
+    return freeze != null && !shape.equals(AS_LIST.shape);
+  }
+
   /** The class and ordering of a collection as a text that is the same in every JVM; null for any other value. */
   static @Nullable String describe(@Nullable Object value) {
     ContainerType type = value == null ? null : of(value);

@@ -1,5 +1,8 @@
 package io.supervised.engine.codec.mapping;
 
+import static io.supervised.engine.codec.adapter.AdapterDefinition.erasure;
+
+import io.supervised.engine.codec.adapter.Adapter;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
@@ -72,30 +75,35 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
         .findFirst();
   }
 
+  /** The type of an adapter's form for a value that is declared with this type. */
+  DeclaredType formOf(Adapter adapter) {
+    DeclaredType adapted = raw.isAssignableFrom(adapter.type())
+        ? asSubtype(adapter.type())
+        : asSupertype(adapter.type());
+    return adapted.resolve(adapter.form(), adapter.variables());
+  }
+
   private DeclaredType resolve(Type type) {
+    return resolve(type, List.of(raw.getTypeParameters()));
+  }
+
+  /** Replaces each of the variables by the argument in the same position. */
+  private DeclaredType resolve(Type type, List<Type> variables) {
     if (type instanceof ParameterizedType generic) {
       return new DeclaredType(
           erasure(type),
-          Stream.of(generic.getActualTypeArguments()).map(this::resolve).toList());
+          Stream.of(generic.getActualTypeArguments())
+              .map(each -> resolve(each, variables))
+              .toList());
     } else if (type instanceof WildcardType wildcard) {
-      return resolve(wildcard.getUpperBounds()[0]);
+      return resolve(wildcard.getUpperBounds()[0], variables);
     } else if (type instanceof GenericArrayType array) {
       // A field of type T[] usually holds an Object[].
-      return new DeclaredType(erasure(type), List.of(resolve(array.getGenericComponentType())));
+      return new DeclaredType(
+          erasure(type), List.of(resolve(array.getGenericComponentType(), variables)));
     }
-    int at = List.<Type>of(raw.getTypeParameters()).indexOf(type);
+    int at = type instanceof TypeVariable ? variables.indexOf(type) : -1;
     return at < 0 || argument(at).equals(ANY) ? of(erasure(type)) : argument(at);
-  }
-
-  private static Class<?> erasure(Type type) {
-    if (type instanceof ParameterizedType generic) {
-      return (Class<?>) generic.getRawType();
-    } else if (type instanceof GenericArrayType array) {
-      return erasure(array.getGenericComponentType()).arrayType();
-    }
-    return type instanceof TypeVariable<?> variable
-        ? erasure(variable.getBounds()[0])
-        : (Class<?>) type;
   }
 
   @Override

@@ -3,6 +3,9 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.adapter.Adapter;
+import io.supervised.engine.codec.adapter.Adapters;
+import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -357,6 +360,9 @@ public final class JsonWriter {
   }
 
   private Shown wrapper(TreeNode node, Place place) {
+    if (AdaptedShapes.isAdapted(node)) {
+      return adapted(node, place);
+    }
     WrapperType wrapper = WrapperType.named(node.type());
     DeclaredType content = wrapper.content(place.type());
     Object inner = node.values()[0];
@@ -369,6 +375,26 @@ public final class JsonWriter {
             && (other.kind() == NodeKind.WRAPPER || other.kind() == NodeKind.SERIALIZED))) {
       return shown;
     }
+    return wrapped(node, shown);
+  }
+
+  /** Shows the form. The binder applies the adapter of a declared type to it without being told. */
+  private Shown adapted(TreeNode node, Place place) {
+    Adapters adapters = serialization == null ? null : serialization.adapters();
+    Adapter adapter = adapters == null ? null : adapters.of(place.type().raw());
+    boolean declared = adapter != null && adapter.shape().equals(node.shape());
+    Shown shown = value(
+        node.values()[0],
+        place.inner("", adapter != null && declared ? place.type().formOf(adapter) : null));
+    return declared
+            && shown.json() != null
+            && shown.type().isEmpty()
+            && !AdaptedShapes.isAdapted(node.values()[0])
+        ? shown
+        : wrapped(node, shown);
+  }
+
+  private static Shown wrapped(TreeNode node, Shown shown) {
     Map<String, @Nullable Object> type = new LinkedHashMap<>();
     type.put(CLASS, node.type());
     if (!shown.type().isEmpty()) {

@@ -1,9 +1,8 @@
 package io.supervised.engine.codec.mapping;
 
+import io.supervised.engine.codec.Allocator;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The collections and singletons of Kotlin's standard library. Uses reflection, because the library is the application's. */
+/** The collections of Kotlin's standard library. Uses reflection, because the library is the application's. */
 final class KotlinTypes {
 
   private static final String PACKAGE = "kotlin.collections.";
@@ -63,7 +62,7 @@ final class KotlinTypes {
   private static Object freeze(Class<?> type, Object content) {
     List<@Nullable Object> elements = ContainerType.elements(content);
     try {
-      Object empty = singleton(type);
+      Object empty = Allocator.singleton(type);
       if (empty != null) {
         return elements.isEmpty()
             ? empty
@@ -75,21 +74,5 @@ final class KotlinTypes {
     } catch (ReflectiveOperationException otherVersion) {
       throw new IllegalStateException(otherVersion);
     }
-  }
-
-  /** The instance of an {@code object} declaration, which Kotlin code compares by identity; null for any other class. */
-  static @Nullable Object singleton(Class<?> type) throws IllegalAccessException {
-    if (Stream.of(type.getDeclaredAnnotations())
-        .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"))) {
-      for (Field field : type.getDeclaredFields()) {
-        if (field.getName().equals("INSTANCE")
-            && field.getType() == type
-            && Modifier.isStatic(field.getModifiers())
-            && field.trySetAccessible()) {
-          return field.get(null);
-        }
-      }
-    }
-    return null;
   }
 }

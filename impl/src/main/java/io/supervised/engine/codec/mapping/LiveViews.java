@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 /**
  * Finds a view, such as {@code keySet()} or {@code subList()}, of a collection in the same tree. A view is stored as a copy, which is
@@ -83,7 +84,7 @@ final class LiveViews {
               (part instanceof Map || part instanceof Collection || part instanceof Object[])
                   && stored.contains(part));
     } else if (view instanceof List<?> part) {
-      return writesThrough(part);
+      return mayBeSublist(part);
     }
     return view instanceof Collection<?> elements
         && (view instanceof SortedSet
@@ -100,33 +101,39 @@ final class LiveViews {
             elements.contains(each instanceof Map.Entry<?, ?> entry ? entry.getKey() : each));
   }
 
-  /** Equal elements do not prove that a list is part of another, so this replaces one element for an instant. */
-  @SuppressWarnings("unchecked")
-  private boolean writesThrough(List<?> view) {
-    if (view.isEmpty()) {
-      return false; // the first change of its list would invalidate it
-    }
-    Object first = view.get(0);
-    List<List<?>> candidates =
-        lists.stream().filter(list -> list != view && count(list, first) > 0).toList();
-    if (candidates.isEmpty()) {
+  /** A sublist has no exact test that leaves it unchanged, so it counts as a view of any list that has the very same run of elements. */
+  private boolean mayBeSublist(List<?> view) {
+    String name = view.getClass().getName();
+    if (view.isEmpty() // the first change of its list would invalidate it
+        || name.startsWith("java.util.ImmutableCollections$")) {
       return false;
     }
-    long before = candidates.stream().mapToLong(list -> count(list, first)).sum();
-    try {
-      ((List<@Nullable Object>) view).set(0, first == null ? view : null);
-    } catch (UnsupportedOperationException | ArrayStoreException immutable) {
-      return false;
-    }
-    try {
-      return candidates.stream().mapToLong(list -> count(list, first)).sum() != before;
-    } finally {
-      ((List<@Nullable Object>) view).set(0, first);
-    }
+    Object[] run = view.toArray();
+    boolean reversible = name.contains("Reverse");
+    return lists.stream()
+        .filter(list -> list != view && mayBack(list, name))
+        .map(List::toArray)
+        .anyMatch(elements ->
+            contains(elements, run, false) || (reversible && contains(elements, run, true)));
   }
 
-  private static long count(List<?> list, @Nullable Object element) {
-    return list.stream().filter(each -> each == element).count();
+  /** The two lists with a sublist class of their own have no other, and an immutable list or a wrapper has none of these. */
+  private static boolean mayBack(List<?> list, String viewClass) {
+    ContainerType type = ContainerType.of(list);
+    if (WrapperType.forClass(list.getClass()) != null || (type != null && type.isImmutable())) {
+      return false;
+    }
+    return viewClass.contains("Reverse")
+        || list.getClass().getName().equals(viewClass)
+        || ((list instanceof ArrayList) == viewClass.startsWith("java.util.ArrayList$")
+            && (list instanceof CopyOnWriteArrayList)
+                == viewClass.contains(".CopyOnWriteArrayList$"));
+  }
+
+  private static boolean contains(Object[] elements, Object[] run, boolean reversed) {
+    return IntStream.rangeClosed(0, elements.length - run.length)
+        .anyMatch(start -> IntStream.range(0, run.length)
+            .allMatch(at -> elements[start + at] == run[reversed ? run.length - 1 - at : at]));
   }
 
   private static Set<Object> identitySet() {

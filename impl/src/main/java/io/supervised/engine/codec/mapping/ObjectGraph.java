@@ -2,6 +2,7 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.SerializationException;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.Fingerprints;
@@ -25,6 +26,7 @@ final class ObjectGraph {
   private boolean hasShared;
   private final IdentityHashMap<Object, FieldPath> views = new IdentityHashMap<>(2);
   private final IdentityHashMap<Object, FieldPath> serializedAt = new IdentityHashMap<>(2);
+  private final List<Object> copiesOfViews = new ArrayList<>(0);
   private @Nullable Object sharedByTwoForms;
 
   TreeNode add(Object object, TreeNode node) {
@@ -48,6 +50,11 @@ final class ObjectGraph {
   /** Records an object that is stored as a copy, although it may show another collection. */
   void view(Object view, FieldPath path) {
     views.put(view, path.fixed());
+  }
+
+  /** Records the collection that stands for a view in the tree. */
+  void copy(Object ofView) {
+    copiesOfViews.add(ofView);
   }
 
   /** Records that an object is part of the serial form of {@code owner}. */
@@ -94,6 +101,7 @@ final class ObjectGraph {
     Set<Object> stored = Collections.newSetFromMap(new IdentityHashMap<>());
     stored.addAll(nodes.keySet());
     stored.addAll(serializedIn.keySet());
+    copiesOfViews.forEach(stored::remove);
     LiveViews live = new LiveViews(stored);
     views.forEach((view, path) -> {
       if (live.isLive(view)) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
@@ -39,6 +40,10 @@ public final class PlainTree {
   private final Map<TreeNode, Object> plain = new HashMap<>();
   private final IdentityHashMap<Object, TreeNode> origins = new IdentityHashMap<>();
   private final IdentityHashMap<Object, TreeNode> converted = new IdentityHashMap<>();
+  /** The wrapper of each form that has an identity, which it keeps wherever a migration moves it. */
+  private final IdentityHashMap<Object, TreeNode> adapted = new IdentityHashMap<>();
+
+  private final Map<TreeNode, TreeNode> unchangedWrappers = new HashMap<>();
   private final Queue<Runnable> deferred = new ArrayDeque<>();
   private int recursion;
 
@@ -88,7 +93,17 @@ public final class PlainTree {
     }
   }
 
-  private @Nullable Object toPlain(@Nullable Object wrapped) {
+  private @Nullable Object toPlain(@Nullable Object stored) {
+    Object value = unwrapToPlain(stored);
+    if (stored instanceof TreeNode wrapper
+        && AdaptedShapes.isAdapted(wrapper)
+        && origins.containsKey(value)) {
+      adapted.put(requireNonNull(value), wrapper);
+    }
+    return value;
+  }
+
+  private @Nullable Object unwrapToPlain(@Nullable Object wrapped) {
     Object value = TreeNode.unwrap(wrapped);
     if (!(value instanceof TreeNode node)) {
       return value;
@@ -166,13 +181,27 @@ public final class PlainTree {
 
   private @Nullable Object toNode(
       @Nullable Object value, @Nullable Object replaced, FieldPath path) {
+    TreeNode own = adapted.get(value);
+    boolean otherWrapper = replaced instanceof TreeNode node
+        && node.kind() == NodeKind.WRAPPER
+        && !AdaptedShapes.isAdapted(node);
+    if (own != null && !otherWrapper) {
+      return toWrapped(value, own, path);
+    }
+    // A stored value that has moved into the place of a form does not become one.
+    boolean moved = own == null && AdaptedShapes.isAdapted(replaced) && origins.containsKey(value);
+    return toWrapped(value, moved ? null : replaced, path);
+  }
+
+  private @Nullable Object toWrapped(
+      @Nullable Object value, @Nullable Object replaced, FieldPath path) {
     if (value instanceof TreeNode ready) {
       return ready;
     }
     if (replaced instanceof TreeNode wrapper
         && wrapper.kind() == NodeKind.WRAPPER
         && fits(value, WrapperType.named(wrapper.type()))) {
-      return new TreeNode(wrapper.shape(), toNode(value, wrapper.values()[0], path));
+      return rewrap(value, wrapper, path);
     }
     if (value instanceof String name
         && replaced instanceof TreeNode constant
@@ -191,6 +220,23 @@ public final class PlainTree {
             value,
             origins.getOrDefault(value, replaced instanceof TreeNode node ? node : null),
             path);
+  }
+
+  /** References to an adapted object stay shared, unless the migration has replaced its form. */
+  @SuppressWarnings("ReferenceEquality") // equal maps may be the forms of two objects
+  private TreeNode rewrap(@Nullable Object value, TreeNode wrapper, FieldPath path) {
+    boolean shared =
+        AdaptedShapes.isAdapted(wrapper) && wrapper.isShared() && value == unwrapToPlain(wrapper);
+    TreeNode node = shared ? unchangedWrappers.get(wrapper) : null;
+    if (node != null) {
+      return node.share();
+    }
+    node = new TreeNode(wrapper.shape(), new Object[1]);
+    if (shared) {
+      unchangedWrappers.put(wrapper, node);
+    }
+    node.values()[0] = toWrapped(value, wrapper.values()[0], path);
+    return node;
   }
 
   private static boolean fits(@Nullable Object value, WrapperType wrapper) {
@@ -277,12 +323,12 @@ public final class PlainTree {
     int width = ElementMatcher.width(node);
     Map<String, Integer> byText = new HashMap<>();
     for (int at = 0; at < old.size(); at += width) {
-      byText.put(JsonWriter.keyText(old.get(at)), at);
+      byText.put(JsonWriter.keyText(TreeNode.unwrap(old.get(at))), at);
     }
     for (int at = 0; at < elements.size(); at += width) {
       String text = JsonWriter.keyText(elements.get(at));
-      boolean inPlace =
-          text == null || (at < old.size() && text.equals(JsonWriter.keyText(old.get(at))));
+      boolean inPlace = text == null
+          || (at < old.size() && text.equals(JsonWriter.keyText(TreeNode.unwrap(old.get(at)))));
       int from = inPlace ? Math.min(at, old.size() - width) : byText.getOrDefault(text, -1);
       for (int part = 0; part < width; part++) {
         node.values()[first + at + part] = toNode(

@@ -1,9 +1,12 @@
 package io.supervised.engine.codec.mapping;
 
 import io.supervised.engine.codec.EvolutionLog;
+import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.mapping.Binding.Slot;
+import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * fields, so that they can be carried along. Throws {@link MismatchException} for whatever does not fit.
  */
 public final class TreeBinder {
-  private static final String CHILD = References.Reference.class.getName();
+  static final String CHILD = References.Reference.class.getName();
 
   /** The type of an object that an operator or a migration has given as a map. */
   private static final String UNNAMED = "object";
@@ -41,10 +44,12 @@ public final class TreeBinder {
   private final Map<PlanKey, Plan> plans;
   private final Map<TreeNode, @Nullable Object> shared = new HashMap<>();
   private final FrameBinder frames;
+  private final AdapterChoice adapters;
   private final Map<String, String> unknown = new TreeMap<>();
   private final Map<String, String> missing = new TreeMap<>();
 
   private final Map<String, String> guessed = new TreeMap<>();
+  private int openForms;
   private @Nullable Cycles cycles;
   private @Nullable Map<List<Object>, Object> equalValues;
 
@@ -79,6 +84,7 @@ public final class TreeBinder {
     this.edited = edited;
     this.plans = plans;
     this.containers = new ContainerBinder(this, serialization);
+    this.adapters = new AdapterChoice(serialization);
     this.frames = new FrameBinder(schema, serialization, edited);
   }
 
@@ -161,6 +167,11 @@ public final class TreeBinder {
     return missing;
   }
 
+  /** Whether the value that is being bound is part of the form of an adapted value. */
+  boolean isInsideForm() {
+    return openForms > 0;
+  }
+
   boolean leadsToCycle(@Nullable Object stored) {
     return cycles != null && cycles.leadsToCycle(stored);
   }
@@ -205,8 +216,13 @@ public final class TreeBinder {
       if (wrapper != null
           && (stored != null || edited)
           && !(stored instanceof TreeNode node
-              && (node.kind() == NodeKind.WRAPPER || node.kind() == NodeKind.SERIALIZED))) {
+              && ((node.kind() == NodeKind.WRAPPER && !AdaptedShapes.isAdapted(node))
+                  || node.kind() == NodeKind.SERIALIZED))) {
         return new WrapperBinding(new TreeNode(wrapper.shape(), stored), slot, wrapper);
+      }
+      Adapter adapter = stored == null ? null : adapters.forPlain(stored, type.raw());
+      if (adapter != null) {
+        return new AdapterBinding(new TreeNode(adapter.shape(), stored), slot, adapter);
       }
       Object value =
           stored instanceof TreeNode node ? once(node, slot) : leaf(stored, type, slot.path());
@@ -246,6 +262,12 @@ public final class TreeBinder {
       Throwable failed, @Nullable Object stored, DeclaredType type, FieldPath path) {
     if (failed instanceof MismatchException explained) {
       return explained;
+    } else if (failed instanceof RecordCheck.ChangedComponentException changed) {
+      return MismatchException.at(
+              path,
+              "holds a record that would be restored with another value (" + changed.getMessage()
+                  + ")")
+          .after(changed);
     }
     Throwable cause =
         failed instanceof InvocationTargetException thrown ? thrown.getTargetException() : failed;
@@ -388,6 +410,12 @@ public final class TreeBinder {
   }
 
   private Binding wrapped(TreeNode node, Slot slot) {
+    if (AdaptedShapes.isAdapted(node)) {
+      Adapter adapter = adapters.forWrapper(node, slot.type(), slot.path());
+      return adapter == null
+          ? new WrapperBinding(node, slot, null)
+          : new AdapterBinding(node, slot, adapter);
+    }
     WrapperType stored = WrapperType.named(node.type());
     Class<?> declared = slot.type().raw();
     return new WrapperBinding(
@@ -523,7 +551,7 @@ public final class TreeBinder {
 
     @Override
     Object result() throws ReflectiveOperationException {
-      Object record = model.construct(components);
+      Object record = model.construct(components, edited);
       return record instanceof References.Reference reference
           ? child(reference, declared, position)
           : record;
@@ -563,6 +591,47 @@ public final class TreeBinder {
     @Nullable
     Object finish() {
       return wrapper == null ? content : wrapper.around(content);
+    }
+  }
+
+  /** Binds the form of an adapted value, and creates the value from it. */
+  private final class AdapterBinding extends Binding {
+    private final Adapter adapter;
+    private boolean bound;
+    private @Nullable Object form;
+
+    AdapterBinding(TreeNode node, Slot slot, Adapter adapter) {
+      super(node, slot.type(), slot.path());
+      if (!serialization.allows(adapter)) {
+        throw MismatchException.at(
+            position, "holds " + adapter.type().getName() + ", which is not allowed");
+      }
+      this.adapter = adapter;
+      openForms++;
+    }
+
+    @Override
+    @Nullable
+    Slot next() {
+      return bound ? null : new Slot(node.values()[0], declared.formOf(adapter), position, null);
+    }
+
+    @Override
+    void accept(@Nullable Object value) {
+      bound = true;
+      form = value;
+    }
+
+    @Override
+    @Nullable
+    Object finish() {
+      openForms--;
+      Object value = adapter.fromForm().apply(form);
+      if ((value instanceof Set || value instanceof Map) && leadsToCycle(node.values()[0])) {
+        containers.checkHashesLater(value, node, position.fixed());
+      }
+      // An interface may now be declared for the form.
+      return declared.raw().isInstance(value) || !declared.raw().isInstance(form) ? value : form;
     }
   }
 

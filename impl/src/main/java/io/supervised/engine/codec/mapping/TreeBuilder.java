@@ -6,12 +6,12 @@ import io.supervised.SerializationException;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.adapter.Adapter;
+import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.tree.LimitExceededException;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
-import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
-import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -33,6 +33,7 @@ public final class TreeBuilder {
 
   private final BeanSchema schema;
   private final StateSerialization serialization;
+  private final RestoreCheck check;
   private @Nullable ObjectGraph graph;
   private long size;
   private int recursion;
@@ -46,6 +47,7 @@ public final class TreeBuilder {
   public TreeBuilder(BeanSchema schema, StateSerialization serialization) {
     this.schema = schema;
     this.serialization = serialization;
+    this.check = new RestoreCheck(schema, serialization);
   }
 
   /**
@@ -96,26 +98,10 @@ public final class TreeBuilder {
         ? graph.sharedWithSerialForm()
         : "'" + cycle.path() + "' refers back to the enclosing "
             + cycle.target().type();
-    if (obstacle == null && cycles != null && schema.isStored()) {
-      checkImmutableSets(tree, cycles);
+    if (obstacle == null) {
+      obstacle = check.finish(tree, cycles);
     }
     return obstacle == null ? tree : null;
-  }
-
-  /** An immutable set or map in a cycle hashes elements that may be incomplete. Only a trial shows whether that matters. */
-  private void checkImmutableSets(TreeNode tree, Cycles cycles) {
-    if (cycles.leadingToCycle().stream()
-        .map(TreeNode::source)
-        .anyMatch(ContainerBinder::isHashedOnce)) {
-      try {
-        TreeNode copy = StateDocument.read(
-                new StateDocument(tree, Map.of()).write(Integer.MAX_VALUE))
-            .root();
-        new TreeBinder(schema, serialization, false).bindAsWritten(copy);
-      } catch (IOException | MismatchException unrestorable) {
-        obstacle = String.valueOf(unrestorable.getMessage());
-      }
-    }
   }
 
   /** A node for one value of a frame that holds a whole state. */
@@ -208,6 +194,37 @@ public final class TreeBuilder {
     if (child != null) {
       return fields(child, schema.model(child.getClass()), path);
     }
+    Adapter adapter = serialization.adapters().of(object.getClass());
+    if (adapter == null) {
+      return unadapted(object, path);
+    } else if (serialization.adapts()) {
+      return adapted(object, adapter, path);
+    }
+    try {
+      return unadapted(object, path);
+    } catch (SerializationException refused) {
+      throw EvolutionLog.LOG.adapterTooEarly(
+          object.getClass().getTypeName(), path.toString(), refused);
+    }
+  }
+
+  private TreeNode adapted(Object object, Adapter adapter, FieldPath path) {
+    if (!serialization.allows(adapter)) {
+      throw serialization.notAllowed(adapter.type(), path.toString());
+    } else if (Adapters.leastBytes(object) > serialization.maxBytes()) {
+      throw new LimitExceededException();
+    }
+    TreeNode node = new TreeNode(adapter.shape(), new Object[count(1)]);
+    try {
+      node.values()[0] = serialization.formOf(adapter, object);
+    } catch (RuntimeException | LinkageError | StackOverflowError failed) {
+      throw EvolutionLog.LOG.adapterFailed(
+          object.getClass().getTypeName(), path.toString(), failed, failed);
+    }
+    return convert(adapter.identity().test(object) ? graph().add(object, node) : node, path);
+  }
+
+  private TreeNode unadapted(Object object, FieldPath path) {
     return switch (schema.model(object.getClass()).shape().kind()) {
       case OBJECT -> fields(object, allowed(object.getClass(), path), path);
       case LIST ->
@@ -247,7 +264,7 @@ public final class TreeBuilder {
   }
 
   private ClassModel allowed(Class<?> type, FieldPath path) {
-    if (!serialization.allows(type)) {
+    if (!serialization.allowsWriting(type)) {
       throw serialization.notAllowed(type, path.toString());
     }
     return schema.model(type);
@@ -258,9 +275,7 @@ public final class TreeBuilder {
     for (int at = 0; at < values.length; at++) {
       values[at] = model.get(at, object);
     }
-    if (model.altersComponents(values)) {
-      throw EvolutionLog.LOG.alteringConstructor(model.type().getName(), path.toString());
-    }
+    check.object(model, values, path);
     return convert(graph().add(object, new TreeNode(model.shape(), values)), path);
   }
 
@@ -274,8 +289,15 @@ public final class TreeBuilder {
     var unused = count(
         container instanceof Map<?, ?> map ? 2 * map.size() : ((Collection<?>) container).size());
     List<@Nullable Object> values = ContainerType.elements(container);
+    check.keys(container, values);
     if (!type.shape().fields().isEmpty()) {
       values.add(0, ContainerType.parameter(container));
+    }
+    if (values.size() == 1
+        && type.shape().indexOf(ContainerType.ENUM_TYPE) == 0) { // no constant leads to this check
+      serialization
+          .load(String.valueOf(values.get(0)))
+          .ifPresent(constants -> allowed(constants, path));
     }
     if (LiveViews.mayBeView(container)) {
       graph().view(container, path);
@@ -295,6 +317,7 @@ public final class TreeBuilder {
     Object copy = serialization.copyOfView(object);
     if (copy != null) {
       graph().view(object, path);
+      graph().copy(copy);
       return graph().add(object, nodeOf(copy, path));
     }
     byte[] bytes = serialization.encode(

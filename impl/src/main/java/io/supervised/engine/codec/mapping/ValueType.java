@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +107,15 @@ record ValueType(
 
   static @Nullable ValueType forClass(Class<?> type) {
     return BY_CLASS.get(ZoneId.class.isAssignableFrom(type) ? ZoneId.class : type);
+  }
+
+  /** Whether a leaf or a value of this kind can have a type. */
+  static boolean hasSubtypeOf(Class<?> type) {
+    return Stream.concat(
+                BY_CLASS.keySet().stream(),
+                Stream.of(Boolean.class, Integer.class, Long.class, Float.class, Double.class))
+            .anyMatch(type::isAssignableFrom)
+        || forClass(type) != null;
   }
 
   static @Nullable ValueType named(String name) {

@@ -2,6 +2,7 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -90,11 +92,20 @@ record WrapperType(
     return BY_CLASS.get(type);
   }
 
+  static boolean hasSubtypeOf(Class<?> type) {
+    return BY_CLASS.keySet().stream().anyMatch(type::isAssignableFrom);
+  }
+
   static WrapperType named(String name) {
     return requireNonNull(find(name));
   }
 
+  /** The wrapper of an adapted value has only its shape, because its adapter is the application's. */
   static @Nullable WrapperType find(String name) {
+    if (AdaptedShapes.isName(name)) {
+      return new WrapperType(
+          Shape.of(NodeKind.WRAPPER, name), Object.class, value -> value, Objects::requireNonNull);
+    }
     return ALL.stream()
         .filter(type -> type.shape.type().current().equals(name))
         .findFirst()

@@ -113,7 +113,7 @@ final class DocumentWriter {
       return;
     }
     if (open.size() > StateDocument.MAX_DEPTH) {
-      format = StateDocument.FORMAT;
+      format = Math.max(format, StateDocument.FORMAT_3);
     }
     header(node.shape(), node.values().length);
     open.push(new OpenNode(node));
@@ -141,9 +141,7 @@ final class DocumentWriter {
     }
     out.writeTag(Cbor.EMBEDDED);
     out.writeBinary(shape.encoded());
-    if (StateDocument.needsFormat3(shape)) {
-      format = StateDocument.FORMAT;
-    }
+    format = Math.max(format, StateDocument.formatOf(shape));
   }
 
   /** Whether every reader accepts a node in place of a string at this position. */

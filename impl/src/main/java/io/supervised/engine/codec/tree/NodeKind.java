@@ -12,7 +12,7 @@ public enum NodeKind {
   LIST,
   /** One value for each field, then keys and values in turn. */
   MAP,
-  /** The content of an optional, or the collection behind a view. */
+  /** The content of an optional, the collection behind a view, or the form of an adapted value. */
   WRAPPER,
   /** A node with a frame of Java serialization, and the index of the value in that frame. */
   SERIALIZED

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The content of a snapshot: the self-described CBOR array {@code [format, root, {section: bytes}]}. Formats 2 and 3 have one grammar;
- * the number is 3 if a reader of format 2 could not restore the tree. A reader of format 1 takes the first five bytes for a count beyond
+ * The content of a snapshot: the self-described CBOR array {@code [format, root, {section: bytes}]}. Formats 2 to 4 have one grammar;
+ * the number is that of the oldest reader which can restore the tree. A reader of format 1 takes the first five bytes for a count beyond
  * any size limit, and fails.
  *
  * @param sections data that is committed together with the state, by name; a node retains those that it does not know
@@ -17,7 +17,10 @@ public record StateDocument(TreeNode root, Map<String, byte[]> sections) {
   public static final int MAX_DEPTH = 256;
 
   /** The newest format. */
-  public static final int FORMAT = 3;
+  public static final int FORMAT = 4;
+
+  /** The format that adds deep graphs, blocking queues and the collections of Kotlin. */
+  static final int FORMAT_3 = 3;
 
   static final int OLDEST_FORMAT = 2;
 
@@ -43,11 +46,15 @@ public record StateDocument(TreeNode root, Map<String, byte[]> sections) {
     return isDocument(bytes) && bytes[FORMAT_OFFSET] > FORMAT;
   }
 
-  /** Whether format 2 lacks a collection class. Its readers would silently create another one. */
-  static boolean needsFormat3(Shape shape) {
+  /** The oldest format that has a shape. A reader of format 2 would silently create another class for a later collection. */
+  static int formatOf(Shape shape) {
     String type = shape.type().current();
-    return (shape.kind() == NodeKind.LIST || shape.kind() == NodeKind.MAP)
-        && (QUEUES.contains(type) || type.startsWith("kotlin."));
+    return switch (shape.kind()) {
+      case LIST, MAP ->
+        QUEUES.contains(type) || type.startsWith("kotlin.") ? FORMAT_3 : OLDEST_FORMAT;
+      case WRAPPER -> AdaptedShapes.isName(type) ? FORMAT : OLDEST_FORMAT;
+      default -> OLDEST_FORMAT;
+    };
   }
 
   public static StateDocument read(byte[] bytes) throws IOException {

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.ChildFailedException;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.mapping.CallValues;
 import io.supervised.engine.ledger.Requests;
 import io.supervised.engine.ledger.Requests.Declined;
 import io.supervised.engine.ledger.Requests.Deposit;
@@ -145,6 +147,16 @@ class KeyedCallsTest {
     assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
         .cause()
         .hasFieldOrPropertyWithValue("missing", 42L);
+  }
+
+  @Test
+  void a_key_from_before_format_level_4_still_matches_an_argument_that_is_now_adapted() {
+    Codec adapting = CODEC.with(() -> 4, CallValues::new);
+    StoredOutcomes now = new StoredOutcomes(new StoredValues(Till.class, adapting), adapting);
+    Receipt receipt = receipt(VERSION_2, SUBMIT, Map.entry("a", 1));
+    assertThat(now.repeats(receipt, SUBMIT, new Object[] {Map.entry("a", 1)})).isTrue();
+    assertThat(now.repeats(receipt, SUBMIT, new Object[] {Map.entry("a", 2)})).isFalse();
+    assertThat(now.repeats(receipt, SUBMIT, new Object[] {UTF_8})).isFalse();
   }
 
   @Test

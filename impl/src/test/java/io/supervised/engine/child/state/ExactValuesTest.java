@@ -301,7 +301,7 @@ class ExactValuesTest {
     release.bean.view = pair.get(1);
     assertThatThrownBy(release::take).hasMessageContaining("SUPV04003: view");
     release.bean.source =
-        List.of(new ArrayList<>(List.of("a", "b")), new HashMap<>(Map.of(1, "a")));
+        List.of(new ArrayList<>(List.of("a", "c")), new HashMap<>(Map.of(1, "a")));
     assertThat(load(release.take(), new Views()).view).hasToString(pair.get(1).toString());
   }
 

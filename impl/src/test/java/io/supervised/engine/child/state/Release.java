@@ -6,11 +6,14 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.codec.mapping.CallValues;
+import io.supervised.spi.ValueAdapter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An instance of a bean without a node. Only the classes that the bean names are allowed, as if no other release were deployed. */
@@ -27,13 +30,14 @@ public final class Release<T> implements StateOwner {
     this(bean, 0, CURRENT);
   }
 
-  public Release(T bean, int version, FormatGate formats) {
+  public Release(T bean, int version, FormatGate formats, ValueAdapter<?, ?>... adapters) {
     Class<?> type = bean.getClass();
     this.bean = bean;
     this.rules =
         StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version).orElseThrow();
     this.codec = new Codec(
             AllowList.of(List.of(type), List.of()),
+            Stream.of(adapters).map(AdapterRules::define).toList(),
             type.getClassLoader(),
             MAX_BYTES,
             References.NONE)
