@@ -9,11 +9,11 @@ import io.supervised.engine.admin.EntityRoutes;
 import io.supervised.engine.admin.FormatReport;
 import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
+import io.supervised.engine.admin.LossRoute;
 import io.supervised.engine.admin.MetricRoutes;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.StateRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.node.Node;
@@ -24,10 +24,8 @@ import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Connects the routes of the admin endpoint to the running node. */
@@ -82,8 +80,12 @@ final class AdminWiring {
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",
-        request -> Response.of(new TreeMap<>(
-            Map.of("rows", node.acceptLostRows(), "segments", node.acceptLoss().size()))));
+        new LossRoute(
+            node,
+            configuration.cluster().store(),
+            () -> parts.registry.guard().lost(),
+            configuration.cluster().segments()),
+        "dry-run");
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
     return routes;
   }

@@ -40,6 +40,12 @@ public final class NodeMeters {
     parts.lifecycle.onJoin(poll);
     parts.lifecycle.everyBlocking(BACKUP_CHECK_INTERVAL, poll);
     parts
+        .configuration
+        .cluster()
+        .store()
+        .ifPresent(store ->
+            store.onWrite(nanos -> observer.ifPresent(present -> present.storeWritten(nanos))));
+    parts
         .host
         .deliveries()
         .onReminder(

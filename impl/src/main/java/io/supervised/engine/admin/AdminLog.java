@@ -244,4 +244,24 @@ public interface AdminLog extends BasicLogger {
       value =
           "Terminating the entities of type '%1$s' deletes their states, so nothing was done without a confirmation. Repeat the type in the parameter confirm")
   IllegalArgumentException notConfirmed(String type);
+
+  @Message(
+      id = 7212,
+      value =
+          "Once the loss of rows is accepted, each child that no node holds continues with the state that the table has, or starts empty if it has none."
+              + " Its later changes, reminders, messages and idempotency keys are lost, and terminated children may return. Running children keep their states")
+  String rowsGivenUp();
+
+  @Message(
+      id = 7213,
+      value =
+          "Once the loss of %d of %d segments is accepted, their children continue with what the members and their stores still have, which may be outdated or nothing."
+              + " The problem state-unavailable names the nodes that had the replicas")
+  String segmentsGivenUp(int lost, int segments);
+
+  @Message(
+      id = 7214,
+      value =
+          "There is no loss to accept: this node knows of no lost rows, and each segment has a replica")
+  String nothingLost();
 }

@@ -151,4 +151,16 @@ interface BackupLog extends BasicLogger {
 
   @Message(id = 7201, value = "No backup was taken, because not all children can be read: %s")
   NotExecutedException unreadable(String reason);
+
+  @Message(
+      id = 7202,
+      value =
+          "The store has lost the state of child '%s', so the backup lacks it. Put its row back, or terminate the child")
+  String stateLost(String child);
+
+  @Message(
+      id = 7203,
+      value =
+          "Child '%s' was not restored, because the backup lacks the state that it had. Restore it from an earlier backup, or let it start empty")
+  String savedWithoutState(String child);
 }

@@ -52,6 +52,9 @@ final class ChildExporter {
       }
       if (!(entry.desired() instanceof DesiredState.Placed)) {
         Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name, horizon);
+        if (state.isEmpty() && entry.history().hasState()) {
+          warnings.accept(BackupLog.LOG.stateLost(name));
+        }
         if (state.isEmpty() || !isAhead(state.get(), entry)) {
           Optional<ChildEntry> whole = state
               .filter(kept -> belongsTo(kept, entry))

@@ -70,12 +70,20 @@ final class ClusterCommands {
 
   @Command(
       name = "accept-loss",
-      description = "Give up the state that has no replica left. This cannot be undone.")
+      description =
+          "Give up the rows that the database has lost, and the segments that have no replica left. This cannot be undone.")
   static final class AcceptLoss extends Subcommand {
+    /** The node counts the children that the database still has. */
+    private static final Duration COUNT_TIMEOUT = Duration.ofMinutes(2);
+
+    @Option(names = "--dry-run", description = "Only say what would be given up.")
+    boolean dryRun;
 
     @Override
     public Integer call() {
-      return print(client().post(Target.of("api", "accept-loss")));
+      return print(client()
+          .withExtraTimeout(COUNT_TIMEOUT)
+          .post(Target.of("api", "accept-loss").with("dry-run", dryRun ? "true" : null)));
     }
   }
 }

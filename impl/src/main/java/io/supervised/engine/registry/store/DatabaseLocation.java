@@ -108,6 +108,7 @@ final class DatabaseLocation implements StoreLocation {
     private final TableMigration migration = new TableMigration(
         table, new TransactionRunner(dataSource, EntryTable.DEFINITION), TableMigration.SETTLING);
     private final RollbackDetector timeline;
+    private final LossReport loss;
     private final RowWriter writer;
 
     /** Separate, so that checks which hang do not count against the writes. */
@@ -122,6 +123,7 @@ final class DatabaseLocation implements StoreLocation {
     TableBackend(FailurePolicy policy) {
       this.timeline =
           new RollbackDetector(table, policy.refuses(), () -> stale.set(true), migration::observe);
+      this.loss = new LossReport(table, timeline.losses());
       this.writer = new RowWriter(table, timeline, policy.refuses());
       this.limit = policy.hardLimit();
       this.refuses = policy.refuses();
@@ -153,6 +155,10 @@ final class DatabaseLocation implements StoreLocation {
         entries.add(key, entry);
       });
       known = entries;
+      if (entries.isEmpty() && !migration.isComplete()) {
+        OtherClusters.warn(
+            this, table.origin(), transactions.withoutSetup(READ_TIMEOUT, OtherClusters::inTable));
+      }
       return entries;
     }
 
@@ -176,6 +182,10 @@ final class DatabaseLocation implements StoreLocation {
           : 0;
     }
 
+    Optional<RowLoss> loss() throws Exception {
+      return checks.inAnyMode(READ_TIMEOUT, loss::read);
+    }
+
     /** Returns whether there was a loss to accept. */
     boolean acceptLoss() throws Exception {
       return checks.inAnyMode(limit, timeline::acceptLoss);
@@ -183,7 +193,7 @@ final class DatabaseLocation implements StoreLocation {
 
     @Override
     public List<Problem> problems() {
-      return timeline.losses().problem().stream().toList();
+      return loss.problem().stream().toList();
     }
 
     @Override
@@ -230,6 +240,7 @@ final class DatabaseLocation implements StoreLocation {
         if (table.awaitsColumns()) {
           table.detectColumns(connection);
         }
+        loss.update(connection);
         return true;
       });
     }

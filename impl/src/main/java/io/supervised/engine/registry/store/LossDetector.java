@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -56,6 +57,7 @@ final class LossDetector {
   private long lastAcceptance;
   private boolean markPending;
   private volatile @Nullable Problem problem;
+  private volatile Optional<Instant> lostSince = Optional.empty();
 
   /** {@code archives} says that the table may have the only copy of a passivated child. */
   LossDetector(EntryTable table, boolean archives) {
@@ -174,8 +176,24 @@ final class LossDetector {
     boolean lost = markPending || (stored != null && stored.startsWith(LOST));
     if (lost == (problem == null)) {
       changes++;
+      lostSince = lost ? lastSeenIn(reading.timeline()) : Optional.empty();
       problem = lost ? new Problem("store-lost-rows", report(), 1, Instant.now()) : null;
     }
+  }
+
+  /** When this node last saw a stamp that a timeline has. Empty unless the timeline lacks a later one that the node has seen. */
+  private Optional<Instant> lastSeenIn(Timeline timeline) {
+    Instant begin = Instant.now().minusNanos(System.nanoTime() - origin);
+    return history.descendingMap().entrySet().stream()
+        .dropWhile(seen -> !timeline.lacks(seen.getValue()))
+        .filter(seen -> !timeline.lacks(seen.getValue()))
+        .findFirst()
+        .map(seen -> begin.plusNanos(seen.getKey()).truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /** As {@link RowLoss#lostSince}, for the present {@link #problem}. */
+  Optional<Instant> lostSince() {
+    return lostSince;
   }
 
   private static String report() {

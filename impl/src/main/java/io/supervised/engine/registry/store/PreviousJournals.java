@@ -28,6 +28,7 @@ final class PreviousJournals {
   private final JournalDirectory directory;
   private final JournalNames names;
   private final List<Path> read = new ArrayList<>();
+  private final Set<String> otherClusters = new HashSet<>();
   private final Map<Path, Problem> damaged = new ConcurrentHashMap<>();
   private final Map<Path, Long> kept = new HashMap<>();
   private volatile @Nullable LoadedEntries keptEntries;
@@ -56,6 +57,10 @@ final class PreviousJournals {
       complete = readAll(
           list(file -> JournalNames.isJournal(file) && seen.add(file)), action, new HashMap<>());
     } while (!complete);
+    if (read.isEmpty()) {
+      OtherClusters.warn(
+          "directory '" + directory.directory() + "'", directory.origin(), otherClusters);
+    }
   }
 
   private boolean isWorthKeeping(Path file) {
@@ -115,6 +120,8 @@ final class PreviousJournals {
         throw StoreLog.LOG.otherSegments(journal, found.segments(), ours.segments());
       }
       found(journal, reader.forEach(action));
+    } else {
+      otherClusters.add(found.cluster());
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -45,6 +46,7 @@ public final class Store {
   private volatile Optional<EntryArchive> archive = Optional.empty();
   private final AtomicLong progress = new AtomicLong();
   private volatile @Nullable StoreWriter writer;
+  private volatile LongConsumer writes = nanos -> {};
 
   Store(StoreLocation location, FailurePolicy policy, Clock clock) {
     this.location = location;
@@ -174,6 +176,16 @@ public final class Store {
             .everyTick(() -> table.migration().runIfDue(responsible)));
   }
 
+  /** The loss that {@link #acceptLoss} would accept. Blocks. */
+  public Optional<RowLoss> loss() {
+    try {
+      Optional<TableBackend> table = table();
+      return table.isPresent() ? table.get().loss() : Optional.empty();
+    } catch (Exception failed) {
+      throw StoreLog.LOG.notQueried(FailureText.of(failed));
+    }
+  }
+
   /** Makes the {@link #archive} available again after the database has lost rows; returns whether it had. Blocks. */
   public boolean acceptLoss() {
     try {
@@ -199,7 +211,13 @@ public final class Store {
    */
   public void start(Entries present, Lookup registry) {
     StoreWriter created = new StoreWriter(
-        node, requireNonNull(opened, "not open").backend(), policy, present, registry, clock);
+        node,
+        requireNonNull(opened, "not open").backend(),
+        policy,
+        present,
+        registry,
+        clock,
+        writes);
     writer = created;
     created.start(eviction::catchUp);
   }
@@ -300,6 +318,11 @@ public final class Store {
     return location instanceof DatabaseLocation database
         ? Optional.of(database.transactionalRows(policy))
         : Optional.empty();
+  }
+
+  /** Sets the observer that gets the duration of each written batch, in nanoseconds. To be called before {@link #start}. */
+  public void onWrite(LongConsumer observer) {
+    writes = observer;
   }
 
   /** The policy, write latency and backlog of this node; empty unless the store is started. Never blocks. */

@@ -3,6 +3,8 @@ package io.supervised.engine.registry.store;
 import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -180,8 +182,27 @@ public interface StoreLog extends BasicLogger {
       value =
           "The database has lost rows that no node holds, because it has gone back in time or the rows of this cluster were deleted."
               + " Children that are not running are unavailable. Restore the current database if it"
-              + " still exists. Then, or to continue with the remaining rows, run 'supervised accept-loss'")
+              + " still exists. If the problem remains then, or to continue with the remaining rows, run 'supervised accept-loss', first with --dry-run")
   String lostRows();
+
+  @Message(id = Message.NONE, value = "The database lacks the changes since about %s")
+  String lostSince(Instant time);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "This node cannot tell since when changes are missing: rows were deleted, or the database is older than the node's start or than an hour")
+  String lostSinceUnknown();
+
+  @Message(id = Message.NONE, value = "The table has %d passivated children of this cluster")
+  String remaining(long children);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7230,
+      value =
+          "Cluster '%s' has no stored children in %s, which has data of the clusters %s. If this cluster is not new, stop it and correct supervised.cluster.name")
+  void onlyOtherClusters(String cluster, Object store, List<String> others);
 
   @Message(
       id = 4611,

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class StoreWriter {
   private final FailurePolicy policy;
   private final Entries all;
   private final Store.Lookup registry;
+  private final LongConsumer durations;
   private final Backlog backlog = new Backlog();
   private final StoreStatus status;
   private final IsolatedWrites isolated;
@@ -66,7 +68,9 @@ final class StoreWriter {
       FailurePolicy policy,
       Entries all,
       Store.Lookup registry,
-      Clock clock) {
+      Clock clock,
+      LongConsumer durations) {
+    this.durations = durations;
     this.backend = backend;
     this.policy = policy;
     this.all = all;
@@ -223,6 +227,7 @@ final class StoreWriter {
     Set<String> notReplaced = backend.write(batch).keySet();
     if (!batch.isEmpty()) {
       long took = System.nanoTime() - start;
+      durations.accept(took);
       long average = latencyNanos;
       latencyNanos = average == 0 ? took : average + (took - average) / AVERAGED_BATCHES;
     }

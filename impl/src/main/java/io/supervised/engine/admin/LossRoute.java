@@ -1,0 +1,54 @@
+package io.supervised.engine.admin;
+
+import io.supervised.engine.admin.http.Fields.Inline;
+import io.supervised.engine.admin.http.Request;
+import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.node.Node;
+import io.supervised.engine.registry.store.RowLoss;
+import io.supervised.engine.registry.store.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The route that gives up lost state, or only says what that would mean.
+ *
+ * @param segments the value of {@code supervised.segments}
+ */
+public record LossRoute(
+    Node node, Optional<Store> store, Supplier<Set<Integer>> lostSegments, int segments)
+    implements Route {
+
+  private record Consequence(String message) {}
+
+  private record Report(
+      boolean rows,
+      int segments,
+      boolean dryRun,
+      @Inline Optional<RowLoss> loss,
+      List<Consequence> consequences) {}
+
+  @Override
+  public Response handle(Request request) {
+    boolean dryRun = request.isSet("dry-run");
+    Optional<RowLoss> loss = store.flatMap(Store::loss);
+    boolean rows = dryRun ? loss.isPresent() : node.acceptLostRows();
+    int lost = (dryRun ? lostSegments.get() : node.acceptLoss()).size();
+    List<String> consequences = new ArrayList<>();
+    if (rows) {
+      consequences.add(AdminLog.LOG.rowsGivenUp());
+      loss.map(RowLoss::describe).ifPresent(consequences::add);
+    }
+    if (lost > 0) {
+      consequences.add(AdminLog.LOG.segmentsGivenUp(lost, segments));
+    }
+    if (consequences.isEmpty()) {
+      consequences.add(AdminLog.LOG.nothingLost());
+    }
+    return Response.of(new Report(
+        rows, lost, dryRun, loss, consequences.stream().map(Consequence::new).toList()));
+  }
+}
