@@ -4,6 +4,7 @@ import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.cluster.patch.GridEventLogger;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import io.supervised.engine.cluster.patch.MergeStrategy;
+import io.supervised.engine.cluster.patch.MergedWrites;
 import io.supervised.engine.registry.store.Store;
 import java.util.List;
 import java.util.Properties;
@@ -86,6 +87,7 @@ final class OwnCacheManager {
     manager.defineConfiguration(CHILDREN, cacheConfiguration(options));
     Cache<String, byte[]> cache = startCache();
     resolution.attach(cache.getAdvancedCache());
+    MergedWrites.enforce(cache);
     started = cache;
     return cache;
   }

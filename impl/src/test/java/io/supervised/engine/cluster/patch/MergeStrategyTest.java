@@ -27,6 +27,7 @@ import org.infinispan.commons.CacheException;
 import org.infinispan.conflict.impl.DefaultConflictManager;
 import org.infinispan.conflict.impl.InternalConflictManager;
 import org.infinispan.conflict.impl.StateReceiver;
+import org.infinispan.context.Flag;
 import org.infinispan.context.InvocationContext;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.ComponentRegistry;
@@ -87,6 +88,28 @@ class MergeStrategyTest {
 
     assertEachHasAllEntries();
     assertThat(failed).isTrue();
+  }
+
+  @Test
+  void the_merge_ends_although_each_replica_has_written_an_older_entry_meanwhile() {
+    for (TestGrid grid : grids) {
+      for (TestGrid other : grids) {
+        if (!other.equals(grid)) {
+          grid.cache()
+              .getAdvancedCache()
+              .withFlags(Flag.CACHE_MODE_LOCAL)
+              .put(key(other), TestFrames.running(1));
+        }
+      }
+    }
+    failComparisons();
+
+    assertEachHasAllEntries();
+    for (TestGrid grid : grids) {
+      assertThat(grids)
+          .allSatisfy(other -> assertThat(TestGrid.map(grid.cache()).getLocal(key(other)))
+              .isEqualTo(TestFrames.running(2)));
+    }
   }
 
   private static final class FailingOnce extends DDAsyncInterceptor {

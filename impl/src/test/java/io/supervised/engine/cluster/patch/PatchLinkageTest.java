@@ -60,6 +60,8 @@ class PatchLinkageTest {
     for (String part : List.of(
         "conflict",
         "container",
+        "commands/write",
+        "interceptors",
         "notifications/cachelistener",
         "partitionhandling",
         "persistence/manager",
