@@ -21,9 +21,13 @@ import io.supervised.engine.testing.TestPorts;
 import jakarta.inject.Inject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -216,6 +220,41 @@ class ExplicitCreationTest {
     await().atMost(SOON).until(() -> auctions.ifExists("imported").isPresent());
     assertAbsent("unknown");
     assertAbsent("invalid");
+  }
+
+  @Test
+  void another_node_gets_the_same_answers() {
+    int port = TestPorts.draw();
+    try (Application holder =
+            Application.start(port, Map.of("supervised.node.name", "a"), Auction.class);
+        Application caller =
+            Application.start(port, Map.of("supervised.node.name", "b"), Auction.class)) {
+      await()
+          .atMost(SOON)
+          .until(() -> holder.supervisor().isBalanced() && caller.supervisor().isBalanced());
+      Entities<Auction> remote = caller.supervisor().entities(Auction.class);
+      List<String> ids = IntStream.range(0, 100)
+          .mapToObj(Integer::toString)
+          .filter(id -> holder.supervisor().isMine(remote.child(id).name()))
+          .toList();
+      String own = IntStream.range(0, 100)
+          .mapToObj(Integer::toString)
+          .filter(id -> !ids.contains(id))
+          .findFirst()
+          .orElseThrow();
+
+      assertThatThrownBy(remote.get(ids.get(0))::bid).isInstanceOf(NoSuchChildException.class);
+      assertThat(remote.count()).isZero();
+
+      Auction sender = remote.get(own);
+      sender.open("Sender");
+      sender.send(ids.get(0), new Bid(1));
+      sender.send(ids.get(1), new Import("Desk"));
+      await().atMost(SOON).until(() -> sender.returnedMessages() == 1);
+      await()
+          .atMost(SOON)
+          .until(() -> remote.ids().collect(Collectors.toSet()).equals(Set.of(own, ids.get(1))));
+    }
   }
 
   @Test

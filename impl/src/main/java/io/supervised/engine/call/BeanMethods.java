@@ -1,8 +1,10 @@
 package io.supervised.engine.call;
 
 import io.supervised.Concurrent;
+import io.supervised.Receive;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.ledger.Route;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -65,6 +67,22 @@ final class BeanMethods {
     return method == MESSAGE
         ? of(bean).types().contains(type) || Route.ToChild.hasMovedType(bean, context)
         : find(bean, type, method) != null;
+  }
+
+  /** Whether a call may start an absent child of a bean. A reliable message may if any handler could create the child. */
+  boolean mayStart(Class<?> bean, long type, long method, List<String> context) {
+    if (!CallRouter.mayCreate(context) || !accepts(bean, type, method, context)) {
+      return false;
+    } else if (!CreatingMethods.existIn(bean)) {
+      return true;
+    }
+    Target target = find(bean, type, method);
+    return target != null
+        ? CreatingMethods.mayCreate(bean, target.method())
+        : of(bean).methods().values().stream()
+            .map(Target::method)
+            .anyMatch(each -> CreatingMethods.mayCreate(bean, each)
+                && Declarations.of(bean, each).onMethod(Receive.class).isPresent());
   }
 
   private Bean of(Class<?> bean) {

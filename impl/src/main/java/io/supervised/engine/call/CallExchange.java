@@ -283,7 +283,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   private void onRefused(NodeId by, Refused refused) {
     boolean absent = refused.reason() == RefusalReason.NO_SUCH_CHILD;
-    if (refused.reason().isTemporary() || (absent && startsOnDemand(refused.id()))) {
+    if (refused.reason().isTemporary() || (absent && startsOnDemand(refused))) {
       if (refused.reason() == RefusalReason.ELSEWHERE) {
         outgoing.recordLocation(refused.id(), refused.detail());
       }
@@ -299,14 +299,16 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   /**
    * Whether this node starts the child on demand. The node responsible for the name may lack a bean that this node has.
+   * A refusal from the mailbox is final: the entity has been started, but this call does not create it.
    */
-  private boolean startsOnDemand(CallId id) {
-    PendingCall call = outgoing.find(id);
+  private boolean startsOnDemand(Refused refused) {
+    PendingCall call = outgoing.find(refused.id());
     return call != null
+        && !IncomingCall.FROM_MAILBOX.equals(refused.detail())
         && CallRouter.mayCreate(call.context())
         && cluster.startsOnDemand(
             call.child(),
-            bean -> methods.accepts(bean, call.plan().type(), call.plan().key(), call.context()));
+            bean -> methods.mayStart(bean, call.plan().type(), call.plan().key(), call.context()));
   }
 
   private void onBeacon(PeerSession session, Beacon beacon) {

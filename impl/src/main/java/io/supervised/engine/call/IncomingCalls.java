@@ -149,18 +149,11 @@ final class IncomingCalls {
     return new IncomingCall.Invocation(values.receivers().find(message), new Object[] {message});
   }
 
-  /** Whether a call may start a child of a bean that accepts it. Only the child's own thread may decode a message to find its handler. */
   private boolean mayStart(Class<?> bean, Arrival call) {
-    Target target = local.methods().find(bean, call.type(), call.method());
-    return CallRouter.mayCreate(call.context())
-        && (target == null
-            ? !CreatingMethods.existIn(bean)
-                || local.deliveries().values(bean).receivers().methods().stream()
-                    .anyMatch(handler -> CreatingMethods.mayCreate(bean, handler))
-            : CreatingMethods.mayCreate(bean, target.method()));
+    return local.methods().mayStart(bean, call.type(), call.method(), call.context());
   }
 
-  /** As {@link #mayStart}, but exact for a message too. */
+  /** As {@link BeanMethods#mayStart}, but exact for a message too, which only a thread of the child may decode. */
   private boolean mayCreate(Class<?> bean, Arrival call) {
     try {
       return mayStart(bean, call)
@@ -191,7 +184,7 @@ final class IncomingCalls {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean known = cluster.isKnownAbsent(absent);
-      if (known && !cluster.startsOnDemand(absent, called.and(bean -> mayStart(bean, call)))) {
+      if (known && !cluster.startsOnDemand(absent, bean -> mayStart(bean, call))) {
         reply.refused(RefusalReason.NO_SUCH_CHILD, failure);
       } else if (local.children().awaitsStore(absent)) {
         reply.refused(RefusalReason.NO_STORE, failure);
