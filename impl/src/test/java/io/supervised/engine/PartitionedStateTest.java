@@ -13,10 +13,13 @@ import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.Node;
+import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -54,8 +57,12 @@ class PartitionedStateTest {
   }
 
   @Test
-  void children_without_a_replica_are_unavailable_until_the_loss_is_accepted() {
-    ClusterSupervisor a = start("a", single);
+  void children_without_a_replica_are_unavailable_until_the_loss_is_accepted(@TempDir Path folder) {
+    AdminOptions admin =
+        new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(BackupCluster.TOKEN), false);
+    ClusterSupervisor a = nodes.start(
+        nodes.configuration().in(single).with(admin).named("a"),
+        StoredCounter.bean(Durability.EACH_CALL));
     ClusterSupervisor b = start("b", single);
     fill(List.of(a, b));
     List<String> lost = childrenOf(b);
@@ -65,6 +72,10 @@ class PartitionedStateTest {
     assertUnavailable(a, lost);
     assertThatThrownBy(() -> a.terminateChild(lost.get(0)))
         .isInstanceOf(StateUnavailableException.class);
+    assertThat(BackupCluster.command(a, 0, "accept-loss", "--dry-run", "--json"))
+        .contains("\"segments\":" + single.segments() / 2, "SUPV07213");
+    assertThat(BackupCluster.command(a, 1, "backup", folder.resolve("backup")))
+        .contains("SUPV07201");
     assertThat(node(a).acceptLoss()).hasSize(single.segments() / 2);
     assertThat(problems(a)).isEmpty();
     NAMES.forEach(

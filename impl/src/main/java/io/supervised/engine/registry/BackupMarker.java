@@ -16,11 +16,15 @@ public final class BackupMarker {
 
   /** Writes the marker in the background. */
   public static void record(ChildRegistry registry, Instant taken) {
+    registry.put(KEY, entry(taken));
+  }
+
+  static ChildEntry entry(Instant taken) {
     Version version = new Version(Version.NONE.grant(), taken.toEpochMilli());
     byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(taken.toEpochMilli()).array();
     DesiredState content = new DesiredState.SavedState(
         DesiredState.NO_OPERATION, new Snapshot(0, time).withOldestLineage());
-    registry.put(KEY, new ChildEntry(content, version, version, null));
+    return new ChildEntry(content, version, version, null);
   }
 
   /** The time in the entry under {@link #KEY}. */

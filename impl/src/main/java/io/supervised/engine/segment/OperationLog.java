@@ -215,7 +215,8 @@ public interface OperationLog extends BasicLogger {
       id = 2100,
       value =
           "No member has a bean '%s' with state, but %d children of it have a stored state, for example '%s'. The states are retained."
-              + " If the bean was renamed, add @FormerNames; if they are obsolete, terminate the children")
+              + " If the bean was renamed, add @FormerNames; if they are obsolete, terminate the children"
+              + " ('supervised terminate-entities TYPE' for an entity type)")
   String unclaimed(String bean, long count, String child);
 
   @Message(

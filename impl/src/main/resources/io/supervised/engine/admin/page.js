@@ -90,7 +90,7 @@ function showTotals(status, top, stores) {
     ['Nodes', count(status.nodes.length)],
     ['Active children', filterLink(count(status.active), 'state', 'ACTIVE')],
     ['Passivated children', status.passivatedUnavailable ? 'unknown' : filterLink(count(status.passivated), 'state', 'PASSIVATED')],
-    ['Unavailable children', failures(status.children - available)],
+    ['Unavailable children', status.passivatedUnavailable ? make('span', {className: 'bad'}, 'unknown') : failures(status.children - available)],
     ['Calls, last minute', count(top.calls)],
     ['Error rate, last minute', figure(top.errorPercent) + ' %'],
   ].map(([label, value]) => make('div', {}, make('dt', {}, label), make('dd', {}, value))));

@@ -43,8 +43,8 @@ public interface StoreLog extends BasicLogger {
   @Message(
       id = 422,
       value = "The data in %s was written with supervised.segments=%d, but this node has %d."
-          + " Restore the previous value on all nodes, or move the data away to discard its"
-          + " children")
+          + " Restore the previous value on all nodes. To change it, take a backup with the previous"
+          + " value, and restore that into an empty store")
   StartupException otherSegments(Object where, int segments, int present);
 
   @Message(
