@@ -266,7 +266,7 @@ class ReferencesTest {
     Member member = members.get("result");
 
     assertThat(member.fluent().earn()).isEqualTo(1);
-    assertThat(member.fluent()).isEqualTo(member);
+    assertThat(List.of(member.fluent(), member.shared())).containsOnly(member);
     assertThat(member.later()).succeedsWithin(SOON).isEqualTo(new Joined(member));
     assertThat(member.nested(clubs.get("echo")))
         .isEqualTo(Map.of("key", List.of(Optional.of(new Joined(member)))));

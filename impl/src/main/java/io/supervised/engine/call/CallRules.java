@@ -10,6 +10,7 @@ import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Receivers;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -18,6 +19,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Validates the call and timer annotations of a bean and its supertypes. */
 public final class CallRules {
@@ -47,27 +49,40 @@ public final class CallRules {
       for (Method method : type.getDeclaredMethods()) {
         if (!method.isBridge()) {
           String holder = type.isInterface() ? " of " + type.getSimpleName() : "";
-          checkMethod(method, "its method " + method.getName() + "()" + holder, definitionErrors);
+          checkMethod(bean, method, "its method " + method.getName() + "()" + holder, definitionErrors);
         }
       }
     }
     definitionErrors.addAll(TimerRules.definitionErrors(bean));
     definitionErrors.addAll(CreatingMethods.definitionErrors(bean));
     var unused = DeliveryRules.of(bean, definitionErrors::add);
-    if (Declarations.annotationsIn(bean).anyMatch(Undeliverable.class::isInstance)) {
-      Receivers.ofUndeliverable(bean)
-          .duplicates()
-          .forEach(message -> definitionErrors.add("it has several @Undeliverable methods for "
-              + message.getSimpleName() + ": keep one of them"));
-    }
+    checkHandlers(bean, Receive.class, Receivers::of, definitionErrors);
+    checkHandlers(bean, Undeliverable.class, Receivers::ofUndeliverable, definitionErrors);
     return List.copyOf(definitionErrors);
   }
 
-  private static void checkMethod(Method method, String name, List<String> definitionErrors) {
+  private static void checkHandlers(
+      Class<?> bean,
+      Class<? extends Annotation> annotation,
+      Function<Class<?>, Receivers> handlers,
+      List<String> definitionErrors) {
+    if (Declarations.annotationsIn(bean).anyMatch(annotation::isInstance)) {
+      for (Class<?> message : handlers.apply(bean).duplicates()) {
+        definitionErrors.add("it has several @" + annotation.getSimpleName() + " methods for "
+            + message.getSimpleName() + ": keep one of them");
+      }
+    }
+  }
+
+  private static void checkMethod(Class<?> bean, Method method, String name, List<String> definitionErrors) {
     checkDeadline(method, name, definitionErrors);
-    if (!KeyParameters.areValid(method)) {
+    if (!KeyParameters.areValid(bean, method)) {
       definitionErrors.add(
           name + " has @IdempotencyKey: put it on one parameter of type String, UUID, long or int");
+    }
+    if (KeyParameters.isAmbiguous(bean, method)) {
+      definitionErrors.add(name + " has @IdempotencyKey on another parameter than a second"
+          + " interface: annotate the right parameter in the class");
     }
     int modifiers = method.getModifiers();
     if (method.isAnnotationPresent(Receive.class)

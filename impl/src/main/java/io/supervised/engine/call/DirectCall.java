@@ -68,7 +68,7 @@ final class DirectCall implements Delivery {
     try {
       Object result = invoke(instance);
       // copied now: the next call may change what the child has returned
-      outcome = plan.byReference() ? () -> result : outcomes.copied(child, result);
+      outcome = plan.byReference() ? outcomes.shared(result) : outcomes.copied(child, result);
     } catch (InvocationTargetException failed) {
       outcome = thrown(failed.getTargetException());
     } catch (IllegalAccessException | RuntimeException | Error failed) {

@@ -22,9 +22,26 @@ final class KeyParameters {
         .orElse(NONE);
   }
 
-  static boolean areValid(Method method) {
+  static boolean areValid(Class<?> bean, Method method) {
     return annotated(method).count() <= 1
-        && annotated(method).allMatch(at -> TYPES.contains(method.getParameterTypes()[at]));
+        && annotated(method)
+            .allMatch(at -> TYPES.contains(Declarations.parameterTypes(bean, method).get(at)));
+  }
+
+  /** Whether an interface marks another parameter than the one that applies, and is not overridden by the type that marks that one. */
+  static boolean isAmbiguous(Class<?> bean, Method method) {
+    if (annotated(method).findAny().isEmpty() || !method.getDeclaringClass().isInterface()) {
+      return false;
+    }
+    Declarations declared = Declarations.of(bean, method);
+    return annotated(method).anyMatch(at -> at != indexIn(declared))
+        && declared.methods().stream()
+            .filter(each -> annotated(each).findAny().isPresent())
+            .findFirst()
+            .map(Method::getDeclaringClass)
+            .filter(chosen ->
+                chosen.isInterface() && !method.getDeclaringClass().isAssignableFrom(chosen))
+            .isPresent();
   }
 
   private static IntStream annotated(Method method) {

@@ -74,17 +74,16 @@ public class InheritedAnnotationsTest {
       assertThat(plan.keyParameter()).isZero();
       assertThat(plan.deadline()).isEqualTo(Duration.ofSeconds(7));
     }
-    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Card[].class))
-            .readOnly())
+    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Card[].class)).readOnly())
         .isTrue();
+    assertThat(CallRules.definitionErrors(Order.class)).isEmpty();
   }
 
   @Test
   void a_generic_declaration_does_not_apply_to_an_overload() throws Exception {
     assertThat(plan(Order.class, String.class, Voucher.class).keyParameter())
         .isEqualTo(KeyParameters.NONE);
-    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Voucher[].class))
-            .readOnly())
+    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Voucher[].class)).readOnly())
         .isFalse();
   }
 
@@ -156,6 +155,46 @@ public class InheritedAnnotationsTest {
   void a_handler_that_names_a_class_precedes_a_generic_one() {
     assertThat(Receivers.of(Special.class).find(new Card()).getName()).isEqualTo("card");
     assertThat(CallRules.definitionErrors(Special.class)).isEmpty();
+  }
+
+  static class TwoHandlers extends Overloaded {
+    @Receive
+    void card(Card card) {}
+  }
+
+  interface First {
+    void move(@IdempotencyKey String from, String to);
+  }
+
+  interface Second {
+    void move(String from, @IdempotencyKey String to);
+  }
+
+  static class TwoKeys implements First, Second {
+    @Override
+    public void move(String from, String to) {}
+  }
+
+  static class Decided implements First, Second {
+    @Override
+    public void move(@IdempotencyKey String from, String to) {}
+  }
+
+  abstract static class UnusableKey implements Payable<Card, Card> {}
+
+  @Test
+  void what_stays_ambiguous_is_a_definition_error() {
+    assertThat(CallRules.definitionErrors(TwoHandlers.class))
+        .singleElement()
+        .asString()
+        .contains("@Receive", "Card");
+    for (Class<?> bean : List.of(TwoKeys.class, UnusableKey.class)) {
+      assertThat(CallRules.definitionErrors(bean))
+          .singleElement()
+          .asString()
+          .contains("@IdempotencyKey");
+    }
+    assertThat(CallRules.definitionErrors(Decided.class)).isEmpty();
   }
 
   interface Job {
