@@ -11,6 +11,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.ledger.CallIdentity;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -85,6 +86,12 @@ final class IncomingCall implements Delivery {
   @Override
   public Optional<Method> method() {
     return Optional.ofNullable(request.method());
+  }
+
+  /** The deadline of a reliable message limits one attempt, and the next one finds the receipt of a handler that took longer. */
+  @Override
+  public Optional<Duration> timeLeft() {
+    return method().map(called -> Duration.ofNanos(request.deadline() - clock.getAsLong()));
   }
 
   @Override

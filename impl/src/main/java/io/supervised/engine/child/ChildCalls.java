@@ -4,16 +4,20 @@ import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.RunningCalls.Running;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
+import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.metrics.LatencyHistogram;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +38,7 @@ final class ChildCalls {
 
   private volatile long lastUse; // when the last use began, or the activation
   private boolean mayHoldReply; // of the call that has the turn
+  private String stageMethod = "?"; // the last one that returned a stage in its turn
 
   /** Creates an empty mailbox for the activation. */
   ChildCalls(LiveChild child, ChildHost host, LogContext log) {
@@ -166,7 +171,7 @@ final class ChildCalls {
   }
 
   private void perform(Delivery call, Instance instance, boolean onNodeThread) {
-    Running runningCall = running.begin(call.isConcurrent(), onNodeThread);
+    Running runningCall = running.begin(call, onNodeThread);
     host.markCallStarted(); // in this order: a concurrent scan sees the call or the flag
     if (call.countsAsUse() && (hasCaller(call) || !isUncreated())) {
       lastUse = host.timerClock().nanoTime();
@@ -185,10 +190,22 @@ final class ChildCalls {
     }
   }
 
+  /** Applies the {@link StageDeadline} to the result that a method has just returned on this thread. */
+  @Nullable
+  Object limitStage(Method method, CallMode mode, @Nullable Object result) {
+    if (!(result instanceof CompletionStage<?> stage)) {
+      return result;
+    } else if (!mode.concurrent()) {
+      stageMethod = method.getName();
+    }
+    Delivery call = mode.atomic() ? running.current().orElse(null) : null;
+    return call == null ? stage : new StageDeadline(child, method, mode).limit(stage, call);
+  }
+
   /** As {@link io.supervised.engine.child.commit.CommitContext#extendTurn}. */
   Executor extendTurn() {
     mailbox.extendTurn();
-    Running waiting = running.begin(true, false); // so that a stage that never completes is found
+    Running waiting = running.beginWait(stageMethod); // so that a stage that never completes is found
     return task -> host.threads().callbacks().execute(() -> {
       try {
         child.lifecycle().run(task);
@@ -255,18 +272,24 @@ final class ChildCalls {
   boolean checkStuckCalls(StuckCallLimits limits) {
     running.forEach(call -> {
       if (limits.isStuck(call.nanos()) && call.markReported()) {
-        ChildLog.LOG.stuck(
-            child.plan().name(),
-            child.node(),
-            child.token(),
-            seconds(call),
-            StackOf.thread(call.thread()));
+        reportStuck(call);
       }
       if (limits.shouldAbandon(call.nanos())) {
         abandon(call);
       }
     });
     return running.hasRunning();
+  }
+
+  private void reportStuck(Running call) {
+    String name = child.plan().name();
+    String method = call.awaitedMethod();
+    if (method == null) {
+      ChildLog.LOG.stuck(
+          name, child.node(), child.token(), seconds(call), StackOf.thread(call.thread()));
+    } else {
+      ChildLog.LOG.stuckStage(method, name, child.node(), seconds(call));
+    }
   }
 
   /** Crashes the child, so that the next activation starts without waiting for the call. */
@@ -319,7 +342,8 @@ final class ChildCalls {
   ChildWork work() {
     Map<String, Long> methods = new TreeMap<>();
     running.forEach(call -> methods.merge(
-        StackOf.method(call.thread(), child.bean().type()),
+        Objects.requireNonNullElseGet(
+            call.awaitedMethod(), () -> StackOf.method(call.thread(), child.bean().type())),
         TimeUnit.NANOSECONDS.toMillis(call.nanos()),
         Math::max));
     return new ChildWork(mailbox.waiting(), methods);

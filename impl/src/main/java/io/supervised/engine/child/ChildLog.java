@@ -70,6 +70,38 @@ public interface ChildLog extends BasicLogger {
           + " If the exception is expected, list it in @Supervised(keepOn)")
   void callCrashed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
+  @Message(
+      id = 7410,
+      value = "The stage of %s() of child '%s' did not complete by the deadline of the call. Make"
+          + " sure that it completes, or set a longer @Deadline")
+  OutcomeUnknownException stageExpired(String method, String child);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7411,
+      value = "The stage of %s() of child '%s' on node '%s' did not complete by its deadline, so the"
+          + " child restarts from its last committed state. Make sure that the stage does not depend"
+          + " on a later call or reminder of the child, or set a longer @Deadline")
+  void restartedAfterStage(String method, String child, ClusterNode node);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7412,
+      value = "The stage of %s() has blocked child '%s' on node '%s' until its deadline. If the"
+          + " method waits for a later call or reminder of the child, add @Concurrent to it")
+  void blockedByStage(String method, String child, ClusterNode node);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7413,
+      value = "The stage of %s() of child '%s' on node '%s' has been pending for %s, and blocks"
+          + " other calls. Make sure that it completes, for example with orTimeout")
+  void stuckStage(
+      String method,
+      String child,
+      ClusterNode node,
+      @FormatWith(DurationText.class) Duration time);
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 156,

@@ -102,7 +102,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
       host.chains().gateOutput(this::awaitOutput);
     }
     return new CallCommit(this, mode, receipt == null ? null : new ReceiptRecorder(receipt, method))
-        .run(() -> instance().invoke(method, arguments));
+        .run(() -> child.calls().limitStage(method, mode, instance().invoke(method, arguments)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.ledger.CallIdentity;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,11 @@ public interface Delivery {
 
   /** The method that a caller has asked for; empty for work of the node itself. */
   default Optional<Method> method() {
+    return Optional.empty();
+  }
+
+  /** The time until the deadline of its caller; empty if no caller waits for it. */
+  default Optional<Duration> timeLeft() {
     return Optional.empty();
   }
 

@@ -1,8 +1,10 @@
 package io.supervised.engine.child;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the running calls of an activation and their threads. Thread-safe. */
@@ -17,19 +19,30 @@ final class RunningCalls {
 
     private final Thread thread = Thread.currentThread();
     private final long since = System.nanoTime();
+    private final @Nullable Delivery delivery;
+    private final @Nullable String awaitedMethod;
     private final boolean concurrent;
     private final boolean nodeThread;
     private boolean interrupted;
     private boolean finished;
     private boolean reported;
 
-    private Running(boolean concurrent, boolean nodeThread) {
-      this.concurrent = concurrent;
+    private Running(
+        @Nullable Delivery delivery, @Nullable String awaitedMethod, boolean nodeThread) {
+      this.delivery = delivery;
+      this.awaitedMethod = awaitedMethod;
+      this.concurrent = delivery == null || delivery.isConcurrent();
       this.nodeThread = nodeThread;
     }
 
     Thread thread() {
       return thread;
+    }
+
+    /** The method whose stage is pending; null while the call runs on its thread. */
+    @Nullable
+    String awaitedMethod() {
+      return awaitedMethod;
     }
 
     long nanos() {
@@ -60,12 +73,27 @@ final class RunningCalls {
   /**
    * Registers a call that starts on this thread.
    *
-   * @param concurrent whether others may run at the same time
    * @param nodeThread whether the thread belongs to the node and not to the caller, so that it may be interrupted
    */
-  Running begin(boolean concurrent, boolean nodeThread) {
-    Running call = new Running(concurrent, nodeThread);
-    if (concurrent) {
+  Running begin(Delivery delivery, boolean nodeThread) {
+    return add(new Running(delivery, null, nodeThread));
+  }
+
+  /** Registers a call whose method has returned a stage, and that keeps the turn without a thread. */
+  Running beginWait(String method) {
+    return add(new Running(null, method, false));
+  }
+
+  /** The delivery that this thread is performing, if any. */
+  Optional<Delivery> current() {
+    return Stream.concat(concurrentCalls().stream(), Stream.ofNullable(exclusiveCall))
+        .filter(call -> call.thread == Thread.currentThread())
+        .flatMap(call -> Stream.ofNullable(call.delivery))
+        .findFirst();
+  }
+
+  private Running add(Running call) {
+    if (call.concurrent) {
       ensureConcurrentCalls().add(call);
     } else {
       exclusiveCall = call;

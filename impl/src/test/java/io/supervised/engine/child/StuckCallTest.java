@@ -20,6 +20,8 @@ class StuckCallTest {
   private static final Optional<Duration> AT_ONCE = Optional.of(Duration.ofNanos(1));
   private static final Optional<Duration> NEVER = Optional.empty();
 
+  private static final Delivery ANY_CALL = new CallCompletion(() -> {}, () -> {});
+
   private final LogCapture log = new LogCapture();
 
   @AfterEach
@@ -116,7 +118,7 @@ class StuckCallTest {
     boolean[] interrupted = {true};
     RunningCalls calls = new RunningCalls();
     Thread thread = new Thread(() -> {
-      RunningCalls.Running call = calls.begin(false, true);
+      RunningCalls.Running call = calls.begin(ANY_CALL, true);
       calls.interrupt();
       calls.end(call);
       interrupted[0] = Thread.currentThread().isInterrupted();
@@ -130,7 +132,7 @@ class StuckCallTest {
   @Test
   void a_call_on_the_caller_thread_is_not_interrupted() {
     RunningCalls calls = new RunningCalls();
-    RunningCalls.Running call = calls.begin(false, false);
+    RunningCalls.Running call = calls.begin(ANY_CALL, false);
     calls.interrupt();
     calls.end(call);
     assertThat(Thread.currentThread().isInterrupted()).isFalse();

@@ -148,7 +148,14 @@ public final class CallCommit {
   }
 
   private <T> void finish(CompletableFuture<T> result, T value, @Nullable Throwable thrown) {
-
+    if (thrown instanceof StageExpiredException expired) {
+      // A rollback is not enough: the stage could change the instance during any later call.
+      changes.freezeAfter(expired);
+      child.reload();
+      changes.end();
+      result.completeExceptionally(expired.forCaller());
+      return;
+    }
     try {
       finish(value, thrown);
     } catch (RuntimeException | Error unsaved) {

@@ -1,0 +1,19 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.OutcomeUnknownException;
+
+/** Tells a {@link CallCommit} that the stage of a call which may change the state is still pending at its deadline. */
+public final class StageExpiredException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final OutcomeUnknownException forCaller;
+
+  public StageExpiredException(OutcomeUnknownException forCaller) {
+    super(forCaller.getMessage(), forCaller, false, false);
+    this.forCaller = forCaller;
+  }
+
+  OutcomeUnknownException forCaller() {
+    return forCaller;
+  }
+}
