@@ -2,6 +2,7 @@ package io.supervised;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -151,6 +152,40 @@ public interface ChildContext {
    */
   default void remindEvery(String name, Duration period, Object message) {
     throw new UnsupportedOperationException("remindEvery");
+  }
+
+  /**
+   * Sets a reminder that fires at a first time and then at a fixed rate, until it is cancelled. If the first time has passed, the reminder
+   * fires once as soon as possible, and then at the next multiple of the period after that time. Otherwise the rules of
+   * {@link #remindEvery(String, Duration, Object)} apply. A life-cycle callback that sets it again with the same first time and period does
+   * not repeat an occurrence.
+   *
+   * @param name identifies the reminder within this child
+   * @param first from 1970 to 1,000 years ahead
+   * @param period 1 ms to 1,000 years
+   * @param message for a {@link Receive} method of this child
+   */
+  default void remindEvery(String name, Instant first, Duration period, Object message) {
+    throw new UnsupportedOperationException("remindEvery");
+  }
+
+  /**
+   * Sets a reminder that fires at the times of a cron expression, beginning with the next one, until it is cancelled. After several missed
+   * times it fires once. If it is parked, it resumes with its next time. Otherwise the rules of {@link #remind(String, Instant, Object)}
+   * apply; a life-cycle callback that sets it again with the same expression and zone keeps its due time.
+   *
+   * <p>The application must include {@code com.cronutils:cron-utils} for as long as such reminders exist; without it, their deliveries fail.
+   *
+   * @param name identifies the reminder within this child
+   * @param expression five fields, with the syntax and daylight saving rules of {@link Cron#value()}, but without placeholders or {@code off}
+   * @param zone the time zone of the expression
+   * @param message for a {@link Receive} method of this child
+   * @throws IllegalArgumentException if an argument is null, the expression is malformed or names a date that does not exist, or no
+   *     {@link Receive} method accepts the message
+   * @throws SupervisedException if cron-utils is missing, or the cluster still has a node of a release without this method
+   */
+  default void remindByCron(String name, String expression, ZoneId zone, Object message) {
+    throw new UnsupportedOperationException("remindByCron");
   }
 
   /**

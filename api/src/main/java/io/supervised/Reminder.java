@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param name unique within the child
  * @param due when it is or was due
- * @param period empty if it fires once
+ * @param period empty if it fires once, or by a cron expression
  * @param failures the number of failed deliveries since it became due
  * @param parked whether it waits for an operator to retry or discard it
  */

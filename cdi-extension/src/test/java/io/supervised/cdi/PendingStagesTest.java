@@ -137,7 +137,8 @@ class PendingStagesTest {
   private static void awaitLog(LogBook log, String id, String method) {
     await()
         .atMost(SOON)
-        .until(() -> log.lines().stream().anyMatch(line -> line.contains(id) && line.contains(method)));
+        .until(() ->
+            log.lines().stream().anyMatch(line -> line.contains(id) && line.contains(method)));
   }
 
   private static void assertTimesOut(CompletionStage<?> call) {
@@ -177,7 +178,9 @@ class PendingStagesTest {
 
     assertThat(account.add(1)).isEqualTo(3);
     assertThat(account.reminders()).isZero();
-    assertThat(accounts.child("change").within(SOON).proxy().borrow("loan")).succeedsWithin(SOON).isEqualTo(113);
+    assertThat(accounts.child("change").within(SOON).proxy().borrow("loan"))
+        .succeedsWithin(SOON)
+        .isEqualTo(113);
   }
 
   @Test

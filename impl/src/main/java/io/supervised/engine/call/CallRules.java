@@ -49,7 +49,8 @@ public final class CallRules {
       for (Method method : type.getDeclaredMethods()) {
         if (!method.isBridge()) {
           String holder = type.isInterface() ? " of " + type.getSimpleName() : "";
-          checkMethod(bean, method, "its method " + method.getName() + "()" + holder, definitionErrors);
+          checkMethod(
+              bean, method, "its method " + method.getName() + "()" + holder, definitionErrors);
         }
       }
     }
@@ -74,7 +75,8 @@ public final class CallRules {
     }
   }
 
-  private static void checkMethod(Class<?> bean, Method method, String name, List<String> definitionErrors) {
+  private static void checkMethod(
+      Class<?> bean, Method method, String name, List<String> definitionErrors) {
     checkDeadline(method, name, definitionErrors);
     if (!KeyParameters.areValid(bean, method)) {
       definitionErrors.add(

@@ -25,7 +25,8 @@ final class KeyParameters {
   static boolean areValid(Class<?> bean, Method method) {
     return annotated(method).count() <= 1
         && annotated(method)
-            .allMatch(at -> TYPES.contains(Declarations.parameterTypes(bean, method).get(at)));
+            .allMatch(
+                at -> TYPES.contains(Declarations.parameterTypes(bean, method).get(at)));
   }
 
   /** Whether an interface marks another parameter than the one that applies, and is not overridden by the type that marks that one. */

@@ -205,7 +205,8 @@ final class ChildCalls {
   /** As {@link io.supervised.engine.child.commit.CommitContext#extendTurn}. */
   Executor extendTurn() {
     mailbox.extendTurn();
-    Running waiting = running.beginWait(stageMethod); // so that a stage that never completes is found
+    Running waiting =
+        running.beginWait(stageMethod); // so that a stage that never completes is found
     return task -> host.threads().callbacks().execute(() -> {
       try {
         child.lifecycle().run(task);
@@ -343,7 +344,8 @@ final class ChildCalls {
     Map<String, Long> methods = new TreeMap<>();
     running.forEach(call -> methods.merge(
         Objects.requireNonNullElseGet(
-            call.awaitedMethod(), () -> StackOf.method(call.thread(), child.bean().type())),
+            call.awaitedMethod(),
+            () -> StackOf.method(call.thread(), child.bean().type())),
         TimeUnit.NANOSECONDS.toMillis(call.nanos()),
         Math::max));
     return new ChildWork(mailbox.waiting(), methods);

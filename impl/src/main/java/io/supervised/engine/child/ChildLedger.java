@@ -7,6 +7,7 @@ import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
+import io.supervised.engine.child.ledger.CronRule;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -19,6 +20,7 @@ import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -101,9 +103,7 @@ final class ChildLedger {
       @Nullable String name, @Nullable Duration delay, boolean periodic, @Nullable Object message) {
     change(() -> {
       String checked = DeliveryRules.checkName(NAME, name);
-      if (delay == null
-          || delay.compareTo(MAX_DELAY) > 0
-          || (periodic && delay.compareTo(Duration.ofMillis(1)) < 0)) {
+      if (delay == null || delay.compareTo(MAX_DELAY) > 0 || (periodic && !isPeriod(delay))) {
         throw LedgerLog.LOG.invalidTime(checked, String.valueOf(delay));
       }
       return reminder(
@@ -128,6 +128,47 @@ final class ChildLedger {
     });
   }
 
+  void remindFrom(
+      @Nullable String name,
+      @Nullable Instant first,
+      @Nullable Duration period,
+      @Nullable Object message) {
+    change(() -> {
+      String checked = DeliveryRules.checkName(NAME, name);
+      if (period == null || !isPeriod(period)) {
+        throw LedgerLog.LOG.invalidTime(checked, String.valueOf(period));
+      } else if (first == null
+          || first.isBefore(Instant.EPOCH)
+          || first.isAfter(child.now().plus(MAX_DELAY))) {
+        throw LedgerLog.LOG.invalidFirstTime(checked, String.valueOf(first));
+      }
+      return reminder(new Route.ToSelf(checked, period.toMillis()), first, true, message);
+    });
+  }
+
+  private static boolean isPeriod(Duration period) {
+    return period.compareTo(Duration.ofMillis(1)) >= 0 && period.compareTo(MAX_DELAY) <= 0;
+  }
+
+  void remindByCron(
+      @Nullable String name,
+      @Nullable String expression,
+      @Nullable ZoneId zone,
+      @Nullable Object message) {
+    change(() -> {
+      String checked = DeliveryRules.checkName(NAME, name);
+      CronRule rule = new CronRule(
+          DeliveryRules.checkName("The cron expression of a reminder", expression),
+          DeliveryRules.checkName(
+              "The time zone of a reminder", zone == null ? null : zone.getId()));
+      Instant first = Instant.ofEpochMilli(rule.nextAfter(child.now().toEpochMilli()));
+      if (!host.rollout().allows(CronRule.LEVEL)) {
+        throw LedgerLog.LOG.cronBeforeUpgrade(checked);
+      }
+      return reminder(new Route.ToSelf(checked, 0, rule), first, false, message);
+    });
+  }
+
   private UnaryOperator<Ledger> reminder(
       Route.ToSelf route, Instant due, boolean explicit, @Nullable Object message) {
     if (message == null) {
@@ -149,7 +190,7 @@ final class ChildLedger {
         backlog,
         backlog
             .find(reminder.label())
-            .filter(existing -> repeated && existing.route().equals(route))
+            .filter(existing -> repeated && existing.repeatsLike(reminder))
             .map(existing -> existing.redeclared(reminder, explicit))
             .orElse(reminder)));
   }

@@ -79,9 +79,10 @@ public interface ChildLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7411,
-      value = "The stage of %s() of child '%s' on node '%s' did not complete by its deadline, so the"
-          + " child restarts from its last committed state. Make sure that the stage does not depend"
-          + " on a later call or reminder of the child, or set a longer @Deadline")
+      value =
+          "The stage of %s() of child '%s' on node '%s' did not complete by its deadline, so the"
+              + " child restarts from its last committed state. Make sure that the stage does not depend"
+              + " on a later call or reminder of the child, or set a longer @Deadline")
   void restartedAfterStage(String method, String child, ClusterNode node);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -97,10 +98,7 @@ public interface ChildLog extends BasicLogger {
       value = "The stage of %s() of child '%s' on node '%s' has been pending for %s, and blocks"
           + " other calls. Make sure that it completes, for example with orTimeout")
   void stuckStage(
-      String method,
-      String child,
-      ClusterNode node,
-      @FormatWith(DurationText.class) Duration time);
+      String method, String child, ClusterNode node, @FormatWith(DurationText.class) Duration time);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -19,6 +19,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -147,6 +148,16 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   @Override
   public void remindEvery(String name, Duration period, Object message) {
     ledger().remindAfter(name, period, true, message);
+  }
+
+  @Override
+  public void remindEvery(String name, Instant first, Duration period, Object message) {
+    ledger().remindFrom(name, first, period, message);
+  }
+
+  @Override
+  public void remindByCron(String name, String expression, ZoneId zone, Object message) {
+    ledger().remindByCron(name, expression, zone, message);
   }
 
   @Override

@@ -74,7 +74,8 @@ public class InheritedAnnotationsTest {
       assertThat(plan.keyParameter()).isZero();
       assertThat(plan.deadline()).isEqualTo(Duration.ofSeconds(7));
     }
-    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Card[].class)).readOnly())
+    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Card[].class))
+            .readOnly())
         .isTrue();
     assertThat(CallRules.definitionErrors(Order.class)).isEmpty();
   }
@@ -83,7 +84,8 @@ public class InheritedAnnotationsTest {
   void a_generic_declaration_does_not_apply_to_an_overload() throws Exception {
     assertThat(plan(Order.class, String.class, Voucher.class).keyParameter())
         .isEqualTo(KeyParameters.NONE);
-    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Voucher[].class)).readOnly())
+    assertThat(CallMode.of(Order.class, Order.class.getMethod("quote", Voucher[].class))
+            .readOnly())
         .isFalse();
   }
 

@@ -16,6 +16,13 @@ final class LedgerCodec {
   /** Adds the termination, the page, and the status of each entry. Written only if one of them needs it. */
   private static final int FORMAT_2 = 2;
 
+  /** Adds {@link #CRON_REMINDER}. Written only if the record or its page has one. */
+  private static final int FORMAT_3 = 3;
+
+  private static final int MESSAGE = 0;
+  private static final int REMINDER = 1;
+  private static final int CRON_REMINDER = 2;
+
   private static final List<Attempts.Status> STATUSES =
       List.of(Attempts.Status.IN_DOUBT, Attempts.Status.NOT_APPLIED, Attempts.Status.UNDELIVERABLE);
   private static final int FIXED_BYTES = 64;
@@ -33,12 +40,15 @@ final class LedgerCodec {
   static byte[] write(Ledger ledger) {
     BacklogPage page = ledger.backlog().page();
     List<PendingMessage> changed = ledger.backlog().changed();
-    boolean extended = page != null
+    boolean cron = (page != null && page.hasCronRule())
+        || changed.stream().anyMatch(PendingMessage::hasCronRule);
+    boolean extended = cron
+        || page != null
         || ledger.terminating()
         || changed.stream().anyMatch(each -> each.attempts().status() != statusIn1(each.route()));
     return WireOutput.encode(out -> {
       ledger.work().write(out);
-      out.writeByte(extended ? FORMAT_2 : FORMAT_1);
+      out.writeByte(cron ? FORMAT_3 : extended ? FORMAT_2 : FORMAT_1);
       if (extended) {
         out.writeBoolean(ledger.terminating());
         out.writeLong(page == null ? 0 : page.id());
@@ -75,11 +85,16 @@ final class LedgerCodec {
   private static void write(PendingMessage message, WireOutput out) {
     out.writeUuid(message.id().stream());
     out.writeLong(message.id().sequence());
-    out.writeBoolean(message.isReminder());
     if (message.route() instanceof Route.ToSelf self) {
+      out.writeByte(self.cron() == null ? REMINDER : CRON_REMINDER);
       out.writeUTF(self.name());
       out.writeLong(self.period());
+      if (self.cron() != null) {
+        out.writeUTF(self.cron().expression());
+        out.writeUTF(self.cron().zone());
+      }
     } else if (message.route() instanceof Route.ToChild other) {
+      out.writeByte(MESSAGE);
       out.writeUTF(other.child());
       out.writeLong(other.type());
       out.writeAll(other.context(), out::writeText);
@@ -111,7 +126,7 @@ final class LedgerCodec {
       int format = in.readUnsignedByte();
       if (format == FORMAT_1) {
         return new Ledger(addTo(Backlog.EMPTY, false, in), log(in), log(in), false);
-      } else if (format != FORMAT_2) {
+      } else if (format != FORMAT_2 && format != FORMAT_3) {
         throw new StreamCorruptedException("ledger format " + format);
       }
       boolean terminating = in.readBoolean();
@@ -172,9 +187,15 @@ final class LedgerCodec {
   }
 
   private static Route route(WireInput in) throws IOException {
-    return in.readBoolean()
-        ? new Route.ToSelf(in.readUTF(), in.readLong())
-        : new Route.ToChild(in.readUTF(), in.readLong(), List.copyOf(in.readList(in::readText)));
+    int kind = in.readUnsignedByte();
+    return switch (kind) {
+      case MESSAGE ->
+        new Route.ToChild(in.readUTF(), in.readLong(), List.copyOf(in.readList(in::readText)));
+      case REMINDER -> new Route.ToSelf(in.readUTF(), in.readLong());
+      case CRON_REMINDER ->
+        new Route.ToSelf(in.readUTF(), in.readLong(), new CronRule(in.readUTF(), in.readUTF()));
+      default -> throw new StreamCorruptedException("route " + kind);
+    };
   }
 
   private static ReceiptLog log(WireInput in) throws IOException {

@@ -47,6 +47,31 @@ public interface LedgerLog extends BasicLogger {
   IllegalArgumentException invalidTime(String name, String value);
 
   @Message(
+      id = 7420,
+      value =
+          "A reminder cannot repeat by '%s' in the time zone %s: %s. Use a cron expression of five"
+              + " fields, such as 0 3 * * *, and a zone")
+  IllegalArgumentException invalidCron(String expression, String zone, String reason);
+
+  @Message(
+      id = 7421,
+      value = "This node cannot evaluate the cron expression '%s' of a reminder. Add"
+          + " com.cronutils:cron-utils to the application")
+  SupervisedException noCronLibrary(String expression);
+
+  @Message(
+      id = 7422,
+      value =
+          "Reminder '%s' cannot repeat by a cron expression before the cluster has reached format"
+              + " level 4. Finish the upgrade of all nodes, and then set it again")
+  SupervisedException cronBeforeUpgrade(String name);
+
+  @Message(
+      id = 7423,
+      value = "Reminder '%s' has the first time %s. Use a time from 1970 to 1,000 years ahead")
+  IllegalArgumentException invalidFirstTime(String name, String value);
+
+  @Message(
       id = 3502,
       value =
           "A reliable message cannot be sent to %s. Pass a Child from Supervisor.child, without an "

@@ -52,14 +52,19 @@ public record PendingMessage(
 
   /** The time of the next attempt. A parked periodic reminder resumes with its next occurrence. */
   public long nextAttempt() {
-    if (attempts.isParked() && period() > 0) {
-      return time + period();
+    if (attempts.isParked() && route instanceof Route.ToSelf self && self.period() > 0) {
+      return time + self.period();
     }
     return isReminder() ? Math.max(time, attempts.next()) : attempts.next();
   }
 
   /** The same after a failed attempt. A parked periodic reminder is due at the last occurrence that it has missed. */
   public PendingMessage failed(Attempts next, long now) {
+    if (next.isParked() && route instanceof Route.ToSelf self && self.cron() != null) {
+      long pause = self.cron().tryNextAfter(Math.max(now, time)).orElse(time) - time;
+      return new PendingMessage(
+          id, new Route.ToSelf(self.name(), pause, self.cron()), time, type, payload, next);
+    }
     return next.isParked() && period() > 0
         ? new PendingMessage(id, route, lastOccurrence(now), type, payload, next)
         : with(next);
@@ -69,13 +74,22 @@ public record PendingMessage(
     return time + Math.max(0, now - time) / period() * period();
   }
 
+  /** Whether both are reminders with the same period or cron rule, or without one. */
+  public boolean repeatsLike(PendingMessage other) {
+    return route instanceof Route.ToSelf self
+        && other.route instanceof Route.ToSelf theirs
+        && self.repeatsLike(theirs);
+  }
+
   /**
    * This reminder with the message of another one that repeats its declaration. It is no longer parked if anything has changed.
    *
    * @param explicit whether the other one states its due time, rather than a delay
    */
   public PendingMessage redeclared(PendingMessage other, boolean explicit) {
-    long due = explicit ? other.time : time;
+    boolean laterOccurrence =
+        period() > 0 && time >= other.time && (time - other.time) % period() == 0;
+    long due = explicit && !laterOccurrence ? other.time : time;
     if (due == time && Arrays.equals(payload, other.payload)) {
       return this;
     }
@@ -86,7 +100,11 @@ public record PendingMessage(
   }
 
   long period() {
-    return route instanceof Route.ToSelf self ? self.period() : 0;
+    return route instanceof Route.ToSelf self ? self.fixedRate() : 0;
+  }
+
+  boolean hasCronRule() {
+    return route instanceof Route.ToSelf self && self.cron() != null;
   }
 
   public PendingMessage with(Attempts next) {
@@ -108,14 +126,20 @@ public record PendingMessage(
         Attempts.startingAt(isQueued() ? Attempts.RELEASED : now, attempts.status()));
   }
 
-  /** The first occurrence of a periodic reminder after {@code now}; null for any other. */
+  /** The first occurrence of a repeating reminder after {@code now}; null for any other. Throws as {@link CronRule#nextAfter}. */
   public @Nullable PendingMessage nextOccurrence(MessageId nextId, long now) {
-    if (period() == 0) {
-      return null;
+    if (route instanceof Route.ToSelf self && self.cron() != null) {
+      return occurrence(
+          nextId,
+          new Route.ToSelf(self.name(), 0, self.cron()),
+          self.cron().nextAfter(Math.max(now, time)));
     }
-    long due = lastOccurrence(now) + period();
+    return period() == 0 ? null : occurrence(nextId, route, lastOccurrence(now) + period());
+  }
+
+  private PendingMessage occurrence(MessageId nextId, Route next, long due) {
     return new PendingMessage(
-        nextId, route, due, type, payload, Attempts.startingAt(due, Attempts.Status.NOT_APPLIED));
+        nextId, next, due, type, payload, Attempts.startingAt(due, Attempts.Status.NOT_APPLIED));
   }
 
   PendingDelivery describe() {
@@ -136,7 +160,7 @@ public record PendingMessage(
         ? Optional.of(new Reminder(
             self.name(),
             Instant.ofEpochMilli(time),
-            self.period() == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(self.period())),
+            period() == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(period())),
             attempts.failures(),
             attempts.isParked()))
         : Optional.empty();

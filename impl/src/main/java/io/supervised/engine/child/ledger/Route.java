@@ -3,12 +3,34 @@ package io.supervised.engine.child.ledger;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The destination of a {@link PendingMessage}. */
 public sealed interface Route {
-  /** A reminder; its period is in milliseconds, and 0 if it fires once. */
-  record ToSelf(String name, long period) implements Route {}
+  /**
+   * A reminder.
+   *
+   * @param period in milliseconds; 0 if it fires once. With a cron rule, it is set only when the reminder is parked, to the time between
+   *     the failed occurrence and the one with which it resumes.
+   * @param cron null unless it repeats by a cron expression
+   */
+  record ToSelf(String name, long period, @Nullable CronRule cron) implements Route {
+
+    public ToSelf(String name, long period) {
+      this(name, period, null);
+    }
+
+    /** The period at which it repeats; 0 if it has none. */
+    long fixedRate() {
+      return cron == null ? period : 0;
+    }
+
+    boolean repeatsLike(ToSelf other) {
+      return fixedRate() == other.fixedRate() && Objects.equals(cron, other.cron);
+    }
+  }
 
   /**
    * A reliable message.

@@ -195,6 +195,45 @@ class BacklogTest {
             message(5, "b", Status.UNDELIVERABLE))));
   }
 
+  private static PendingMessage cronReminder() {
+    return entry(
+        1,
+        new Route.ToSelf("digest", 0, new CronRule("30 7 * * *", "Europe/Berlin")),
+        Status.NOT_APPLIED);
+  }
+
+  @Test
+  void format_3_is_written_while_the_record_or_its_page_has_a_cron_reminder() {
+    Backlog backlog = Backlog.EMPTY.put(cronReminder());
+
+    for (Backlog each : List.of(backlog, backlog.basedOn(BacklogPage.of(backlog)))) {
+      assertThat(LedgerSection.of(recordOf(each))[FORMAT_OFFSET]).isEqualTo((byte) 3);
+    }
+    assertThat(LedgerSection.of(recordOf(backlog.put(reminder(2, "digest"))))[FORMAT_OFFSET])
+        .isOne();
+  }
+
+  @Test
+  void a_later_release_reads_a_record_of_ledger_format_3() throws IOException {
+    Ledger ledger = Ledger.of(new Snapshot(0, sample("ledger-3.record")));
+
+    assertThat(ledger.messages().get(0).route()).isEqualTo(cronReminder().route());
+    assertThat(texts(ledger.messages()))
+        .isEqualTo(
+            texts(List.of(cronReminder(), reminder(2, "once"), message(3, "a", Status.IN_DOUBT))));
+  }
+
+  /** The engine alone has no cron library. */
+  @Test
+  void a_cron_reminder_that_cannot_be_evaluated_fails_and_stays_parked() {
+    PendingMessage reminder = cronReminder();
+
+    assertThatThrownBy(() -> reminder.nextOccurrence(reminder.id(), 2_000))
+        .hasMessageContaining("SUPV07421");
+    assertThat(reminder.failed(reminder.attempts().at(PendingWork.NEVER), 2_000).nextAttempt())
+        .isEqualTo(PendingWork.NEVER);
+  }
+
   @Test
   void an_invalid_undeliverable_method_fails_the_deployment() {
     assertThat(CallRules.definitionErrors(Careless.class)).hasSize(5);
