@@ -65,6 +65,7 @@ final class SerialCheck {
   /** Records an object that is created from these parts, after they were read. */
   void replaced(Object object, @Nullable Object[] parts) {
     replaced.put(object, parts);
+    hasForeignClass = true;
     hasReplaced = true;
   }
 

@@ -135,12 +135,13 @@ class ValueOutput extends ObjectOutputStream {
     if (reference != null) {
       return reference;
     }
-    check.written(object);
-    Class<?> type = object.getClass();
     Adapter adapter = context.adapterInStream(object);
     if (adapter != null) {
       return surrogate(adapter, object);
-    } else if (object instanceof SerializedLambda lambda) {
+    }
+    check.written(object);
+    Class<?> type = object.getClass();
+    if (object instanceof SerializedLambda lambda) {
       throw firstFailure.report(
           Kind.CODE,
           lambda.getCapturingClass().replace('/', '.') + "$$Lambda",
