@@ -35,9 +35,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stubs of one child are equal, and the instance of a child travels as its stub. */
+@Tag("nodes")
 class ReferencesTest {
   private static Application application;
   private static Supervisor supervisor;
