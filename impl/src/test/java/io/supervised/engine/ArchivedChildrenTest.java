@@ -170,6 +170,22 @@ class ArchivedChildrenTest {
   }
 
   @Test
+  void a_call_does_not_create_a_child_anew_whose_entry_was_deleted() throws SQLException {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    database.execute("CREATE TABLE dump AS SELECT * FROM supervised_entry WHERE status = 1");
+    database.execute("DELETE FROM supervised_entry WHERE status = 1");
+
+    assertUnavailable(a, NAMES.subList(0, 2), "SUPV07103");
+    assertThat(a.problems().all()).anyMatch(problem -> problem.message().contains("SUPV07103"));
+
+    database.execute("INSERT INTO supervised_entry SELECT * FROM dump");
+
+    countTo(2, a);
+  }
+
+  @Test
   void after_the_rows_of_the_cluster_were_deleted_calls_fail_at_once_until_the_loss_is_accepted()
       throws SQLException {
     ClusterSupervisor a = start("a", true);
@@ -338,11 +354,7 @@ class ArchivedChildrenTest {
   void a_backup_contains_the_archived_children(@TempDir Path folder) {
     List<String> carts = NAMES.stream().map(name -> "cart-" + name).toList();
     try (BackupCluster cluster = new BackupCluster("archive-backup-test")) {
-      ClusterSupervisor source = cluster.start(
-          "a",
-          options -> options.with(
-              Store.in(database::source, options.name(), options.segments(), Clock.systemUTC())
-                  .with(new FailurePolicy(true, SOON))));
+      ClusterSupervisor source = cluster.start("a", options -> strict(options, database));
       carts.forEach(cart -> BackupCluster.add(source, cart, 7));
       await().atMost(SOON).until(() -> source.countPassivatedChildren() == carts.size());
       archiveAll(List.of(source));
@@ -353,6 +365,33 @@ class ArchivedChildrenTest {
       BackupCluster.command(target, 0, "restore", folder.resolve("all"));
       carts.forEach(cart -> assertThat(BackupCluster.add(target, cart, 0)).isEqualTo(7));
     }
+  }
+
+  @Test
+  void a_restored_child_does_not_start_without_its_state_row(@TempDir Path folder)
+      throws SQLException {
+    try (BackupCluster cluster = new BackupCluster("archive-backup-test");
+        TestDatabase other = new TestDatabase()) {
+      ClusterSupervisor source = cluster.start("a", options -> strict(options, database));
+      BackupCluster.add(source, "cart-1", 7);
+      await().atMost(SOON).until(() -> source.countPassivatedChildren() == 1);
+      BackupCluster.command(source, 0, "backup", folder.resolve("all"));
+      source.close();
+
+      ClusterSupervisor target = cluster.start("a", options -> strict(options, other));
+      BackupCluster.command(target, 0, "restore", folder.resolve("all"));
+      archiveAll(List.of(target));
+      other.execute("DELETE FROM supervised_entry WHERE status = 2");
+
+      assertThatThrownBy(() -> BackupCluster.add(target, "cart-1", 0))
+          .hasMessageContaining("SUPV07100");
+      target.close();
+    }
+  }
+
+  private static ClusterOptions strict(ClusterOptions options, TestDatabase in) {
+    return options.with(Store.in(in::source, options.name(), options.segments(), Clock.systemUTC())
+        .with(new FailurePolicy(true, SOON)));
   }
 
   private static void terminateAndPurge(ClusterSupervisor node, List<String> remaining) {

@@ -87,6 +87,11 @@ public final class ChildProblems {
     }
   }
 
+  /** As {@link #lookedUp}, for a failure that lasts, so that callers do not wait. */
+  public void entryLost(String child, Throwable failure) {
+    add(starts, child, child, UNREAD, true, failure);
+  }
+
   void runFailed(ChildPlan child, String method, Throwable cause) {
     runFailures.failed(child.name(), method, Thrown.text(cause));
     add(

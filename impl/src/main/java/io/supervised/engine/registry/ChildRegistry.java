@@ -2,8 +2,10 @@ package io.supervised.engine.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.StateUnavailableException;
 import io.supervised.engine.codec.NewerStateException;
 import io.supervised.engine.core.GridView;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With an {@link #archive}, the data grid may lack a passivated child or, after a merge, have an outdated copy of it. A query then reads the row
  * if the data grid has no entry, and a read for a decision takes the newer of the two. Both read the data grid first, because it drops an entry
- * only after the row is committed. They throw {@link io.supervised.StateUnavailableException} if the database cannot answer.
+ * only after the row is committed. They throw {@link StateUnavailableException} if the database cannot answer.
  */
 public final class ChildRegistry implements AutoCloseable {
 
   private static final long ENTRY_OVERHEAD = 150;
 
   private final RegistryWriter writer;
+  private final OrphanedStates orphans = new OrphanedStates();
   private volatile @Nullable ReplicatedMap map;
   private volatile Optional<ArchiveReader> archive = Optional.empty();
   private volatile ReplicaGuard guard = ReplicaGuard.NONE;
@@ -113,8 +116,33 @@ public final class ChildRegistry implements AutoCloseable {
     for (String key : keys) {
       currentInGrid(key).ifPresent(entry -> entries.put(key, entry));
     }
-    mergeRows(entries, keys, horizon);
+    if (archive.isPresent()) {
+      List<String> wanted = new ArrayList<>(keys);
+      keys.stream()
+          .filter(key -> !entries.containsKey(key))
+          .map(RegistryKey::stateOf)
+          .forEach(wanted::add);
+      Map<String, byte[]> rows = new HashMap<>(rows(wanted));
+      for (String key : keys) {
+        byte[] state = rows.remove(RegistryKey.stateOf(key));
+        orphans.lookedUp(
+            key, rows.containsKey(key) || state == null || isRestoring() ? null : state, horizon);
+      }
+      merge(entries, rows, horizon);
+    }
     return entries;
+  }
+
+  /** A restore writes a state before its entry. */
+  private boolean isRestoring() {
+    return RestoreMarker.in(this).filter(marker -> !marker.complete()).isPresent();
+  }
+
+  /** The reason why a name that {@link #current} has not found must not be taken for a new one, if there is any. Never blocks. */
+  public Optional<StateUnavailableException> lostEntry(String key) {
+    return orphans.contains(key)
+        ? Optional.of(RegistryLog.LOG.entryRowMissing(RegistryKey.name(key)))
+        : Optional.empty();
   }
 
   /** The same for one key, from the data grid alone. */
@@ -125,10 +153,13 @@ public final class ChildRegistry implements AutoCloseable {
   /** Updates the entries that were just read from the data grid with the newer rows of some keys. Changes nothing if it throws. */
   public void mergeRows(
       Map<String, ChildEntry> entries, Collection<String> keys, TombstoneHorizon horizon) {
-    if (archive.isEmpty()) {
-      return;
+    if (archive.isPresent()) {
+      merge(entries, rows(keys), horizon);
     }
-    Map<String, byte[]> rows = rows(keys);
+  }
+
+  private void merge(
+      Map<String, ChildEntry> entries, Map<String, byte[]> rows, TombstoneHorizon horizon) {
     entries
         .entrySet()
         .removeIf(
@@ -203,7 +234,7 @@ public final class ChildRegistry implements AutoCloseable {
    * As {@link #stateEntry}.
    *
    * @param required whether the entry of the child records that it {@linkplain SupervisionHistory#hasState has a state}
-   * @throws io.supervised.StateUnavailableException if a required state is missing
+   * @throws StateUnavailableException if a required state is missing
    */
   public CurrentState currentState(String key, boolean required) {
     Optional<ChildEntry> copy = gridState(key);

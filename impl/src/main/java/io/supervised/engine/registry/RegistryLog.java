@@ -77,6 +77,13 @@ public interface RegistryLog extends BasicLogger {
   StateUnavailableException stateRowMissing(String child);
 
   @Message(
+      id = 7103,
+      value =
+          "Table supervised_entry has the state of child '%s', but no entry, so the name is unavailable."
+              + " Put the row back from a dump. To give up the state, delete its row as 'Deleted rows' in store.md shows")
+  StateUnavailableException entryRowMissing(String child);
+
+  @Message(
       id = 7101,
       value =
           "The thread was interrupted while it waited for a query of table supervised_entry. Repeat the request if it is still needed")

@@ -77,7 +77,7 @@ record SegmentRestore(SegmentSupervisor segment) {
         child.readEntry().history().ticks(),
         before.groupStatus(),
         moveHistory(order, before.moveHistory(), now),
-        false,
+        child.readState().isPresent() && segment.context().storage().recordsStates(),
         known == null ? RecentTerminations.NONE : segment.context().terminationsAfter(known),
         SupervisionHistory.UNTRACKED);
     return segment.importEntry(

@@ -82,6 +82,22 @@ class EntryGoldenTest {
   }
 
   @Test
+  void the_flag_of_a_stored_state_takes_a_place_that_the_previous_release_ignores() {
+    byte[] passivated = ENTRIES.bytes("passivated");
+    passivated[ENTRIES.bytes("passing").length - 1] = 1;
+    byte[] running = ByteBuffer.allocate(ENTRIES.bytes("declared").length + 1)
+        .put(ENTRIES.bytes("declared"))
+        .put((byte) 1)
+        .array();
+
+    Map.of("passivated", passivated, "declared", running).forEach((label, stored) -> {
+      ChildEntry read = EntryCodec.read("cart", stored).orElseThrow();
+      assertThat(read.history()).isEqualTo(entries().get(label).history().withState(true));
+      assertThat(EntryCodec.of(read)).isEqualTo(stored);
+    });
+  }
+
+  @Test
   void the_released_entries_are_read() {
     entries()
         .forEach((label, entry) -> assertThat(EntryCodec.read("cart", ENTRIES.bytes(label)))

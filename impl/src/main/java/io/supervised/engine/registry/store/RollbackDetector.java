@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Detects that the database has lost commits, without a statement on the write path.
@@ -35,15 +36,21 @@ final class RollbackDetector {
   private final LossDetector losses;
   private final Consumer<Map<String, byte[]>> marker;
   private final Runnable stale;
-  private final long writer = new SecureRandom().nextLong();
+
   private final AtomicBoolean rolledBack = new AtomicBoolean();
   private final AtomicBoolean markerSeen = new AtomicBoolean();
+
+  /** Without the marker, a further deletion would go unnoticed. */
+  private volatile boolean markerDeleted;
 
   /** By id, and without content. */
   private final Map<String, Row> unverified = new ConcurrentHashMap<>();
 
   private final AtomicReference<Timeline> seen = new AtomicReference<>(Timeline.decode(null));
   private volatile OptionalLong lastRollbackNanos = OptionalLong.empty();
+
+  /** Changes with each rollback. The numbers of the lost stamps are used again, and a stamp from a dump must not pass for a later one. */
+  private volatile long writer = new SecureRandom().nextLong();
 
   /**
    * Creates a detector.
@@ -137,7 +144,7 @@ final class RollbackDetector {
   }
 
   private Stamp stamp(Connection connection) throws SQLException {
-    return stamp(connection, writer);
+    return stamp(connection, present -> present.stampedBy(writer));
   }
 
   /** Returns whether there was a loss to accept. */
@@ -145,17 +152,18 @@ final class RollbackDetector {
     read(connection);
     boolean lost = losses.problem().isPresent();
     if (lost) {
-      losses.accept(connection, stamp(connection, Timeline.OPERATOR));
+      losses.accept(
+          connection, stamp(connection, present -> present.accepted(System.currentTimeMillis())));
       StoreLog.LOG.lossAccepted();
     }
     return lost;
   }
 
-  private Stamp stamp(Connection connection, long author) throws SQLException {
+  private Stamp stamp(Connection connection, UnaryOperator<Timeline> stamping) throws SQLException {
     RowStatements statements = RowStatements.own(EntryTable.BOOKKEEPING, connection);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Timeline present = read(connection);
-      Timeline next = present.stampedBy(author);
+      Timeline next = stamping.apply(present);
       String key = key(table);
       Row row = new Row(
           EntryTable.BOOKKEEPING.id(key),
@@ -172,11 +180,12 @@ final class RollbackDetector {
 
   /**
    * Makes the loss of rows that were committed at least {@code age} ago a loss that memory cannot repair. Returns false instead if a repair may
-   * have written them since.
+   * have written them since, or the marker is missing.
    */
   boolean protect(Connection connection, Duration age) throws SQLException {
     read(connection);
-    if (lastRollbackNanos.stream().anyMatch(time -> System.nanoTime() - time < age.toNanos())) {
+    if (markerDeleted
+        || lastRollbackNanos.stream().anyMatch(time -> System.nanoTime() - time < age.toNanos())) {
       return false;
     }
     Duration half = age.dividedBy(2);
@@ -201,8 +210,10 @@ final class RollbackDetector {
     losses.witness(connection, reading);
     if (!reading.marker().isEmpty()) {
       markerSeen.set(true);
+      markerDeleted = false;
     } else if (hadMarker && markerSeen.getAndSet(false)) {
-      detected(); // the rows of the cluster were deleted
+      markerDeleted = true;
+      detected();
     }
     if (before.stamps().stream().anyMatch(reading.timeline()::lacks)) {
       detected();
@@ -213,6 +224,7 @@ final class RollbackDetector {
 
   private void detected() {
     lastRollbackNanos = OptionalLong.of(System.nanoTime());
+    writer = new SecureRandom().nextLong();
     rolledBack.set(true);
   }
 }

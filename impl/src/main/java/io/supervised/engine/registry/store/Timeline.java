@@ -56,9 +56,18 @@ record Timeline(List<Stamp> stamps) {
   }
 
   Timeline stampedBy(long writer) {
+    return stampedBy(writer, last().number() + 1);
+  }
+
+  /** Adds the stamp of {@link #OPERATOR}. Its number is the time, so that it also exceeds the acceptances that the database has lost. */
+  Timeline accepted(long epochMillis) {
+    return stampedBy(OPERATOR, Math.max(epochMillis, last().number() + 1));
+  }
+
+  private Timeline stampedBy(long writer, long number) {
     List<Stamp> next = new ArrayList<>(stamps);
     next.removeIf(stamp -> stamp.writer() == writer);
-    next.add(new Stamp(last().number() + 1, writer));
+    next.add(new Stamp(number, writer));
     return new Timeline(next.subList(Math.max(0, next.size() - MAX_WRITERS), next.size()));
   }
 

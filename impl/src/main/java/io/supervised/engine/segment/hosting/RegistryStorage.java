@@ -208,6 +208,14 @@ final class RegistryStorage implements SegmentStorage {
             () -> host.reader().lookUp(number, batch.stream().map(Lookup::name).toList())))
         .whenComplete((found, failure) -> {
           for (Lookup each : batch) {
+            Optional<StateUnavailableException> lost = failure == null
+                ? host.registry().lostEntry(host.reader().key(number, each.name()))
+                : Optional.empty();
+            if (lost.isPresent()) {
+              host.children().problems().entryLost(each.name(), lost.get());
+              each.entry().completeExceptionally(lost.get());
+              continue;
+            }
             host.children()
                 .problems()
                 .lookedUp(

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -18,12 +20,11 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 
 /**
  * A seeded sequence of calls, evictions and restarts of one node, and of an operator's actions on its table. A child that starts has its last
@@ -32,6 +33,7 @@ import java.util.SplittableRandom;
 final class OperatorRun implements AutoCloseable {
 
   private static final int STEPS = 30;
+  private static final UUID START = UUID.randomUUID();
   private static final List<String> CHILDREN = List.of("cart/0", "cart/1", "cart/2", "cart/3");
   private static final EntryTable ROWS =
       new EntryTable(new JournalFormat.Origin("shop", StoredRegistry.SEGMENTS));
@@ -43,7 +45,7 @@ final class OperatorRun implements AutoCloseable {
     RESTART,
     DUMP,
     RESTORE_DUMP,
-    DELETE_STATE,
+    DELETE_STATE_OR_ENTRY,
     DELETE_MARKER,
     DELETE_CLUSTER,
     DELETE_CLUSTER_WHILE_STOPPED,
@@ -58,8 +60,8 @@ final class OperatorRun implements AutoCloseable {
   private final List<String> history = new ArrayList<>();
   private final Map<String, ChildEntry> acknowledged = new HashMap<>();
 
-  /** The children whose own rows the operator has deleted at some time. */
-  private final Set<String> damaged = new HashSet<>();
+  /** By child, the key of the row that the operator has deleted at some time. */
+  private final Map<String, String> damaged = new HashMap<>();
 
   private StoredRegistry node = new StoredRegistry(database.source());
   private boolean tableDamaged;
@@ -114,16 +116,12 @@ final class OperatorRun implements AutoCloseable {
               "SET AUTOCOMMIT OFF; DELETE FROM supervised_entry; MERGE INTO supervised_entry SELECT * FROM dump; COMMIT");
         }
       }
-      case DELETE_STATE -> {
-        String child = anyChild();
-        history.add(child);
-        damaged.add(child);
-        database.execute("DELETE FROM supervised_entry WHERE id = '"
-            + ROWS.id(RegistryKey.stateOf(child)) + "'");
-      }
+      case DELETE_STATE_OR_ENTRY -> deleteRowOf(anyChild());
       case DELETE_MARKER -> damage(OF_CLUSTER + " AND newness = 'indexed'");
       case DELETE_CLUSTER -> damage(OF_CLUSTER);
       case DELETE_CLUSTER_WHILE_STOPPED -> {
+        take(Step.RESTART);
+        node.migrate(); // as a leader does within seconds, if the marker was deleted before
         node.close();
         damage(OF_CLUSTER);
         node = new StoredRegistry(database.source());
@@ -133,6 +131,14 @@ final class OperatorRun implements AutoCloseable {
       case OTHER_SETTINGS -> startOtherNodes();
       case ACCEPT_LOSS -> acceptLoss();
     }
+  }
+
+  /** Never both rows of a child, which would leave no trace of it. */
+  private void deleteRowOf(String child) throws SQLException {
+    String key = damaged.computeIfAbsent(
+        child, same -> random.nextBoolean() ? child : RegistryKey.stateOf(child));
+    history.add(key);
+    database.execute("DELETE FROM supervised_entry WHERE id = '" + ROWS.id(key) + "'");
   }
 
   private void damage(String sql) throws SQLException {
@@ -158,8 +164,8 @@ final class OperatorRun implements AutoCloseable {
           .isEqualTo(Optional.ofNullable(acknowledged.get(child)).map(ChildEntry::written));
       return true;
     } catch (StateUnavailableException unavailable) {
-      if (!damaged.contains(child)
-          || !String.valueOf(unavailable.getMessage()).matches("SUPV07100.*")) {
+      if (!damaged.containsKey(child)
+          || !String.valueOf(unavailable.getMessage()).matches("SUPV0710[03].*")) {
         assertReportedLoss(unavailable);
       }
       return false;
@@ -167,8 +173,12 @@ final class OperatorRun implements AutoCloseable {
   }
 
   private Optional<Version> stateOf(String child) {
-    return Optional.ofNullable(
-            node.registry.current(List.of(child), TombstoneHorizon.NONE).get(child))
+    ChildEntry found =
+        node.registry.current(List.of(child), TombstoneHorizon.NONE).get(child);
+    node.registry.lostEntry(child).ifPresent(lost -> {
+      throw lost;
+    });
+    return Optional.ofNullable(found)
         .flatMap(entry ->
             node.registry.currentState(child, entry.history().hasState()).entry())
         .map(ChildEntry::written);
@@ -188,7 +198,9 @@ final class OperatorRun implements AutoCloseable {
 
   private void write(String child) {
     history.add("write " + child);
-    ChildEntry state = TestEntries.savedState(++grant, 1);
+    Version now = TestEntries.written(++grant, 1);
+    ChildEntry state = new ChildEntry(
+        new DesiredState.SavedState(START, new Snapshot(0, new byte[1])), now, now, null);
     ChildEntry entry = TestEntries.passivated(grant, grant);
     node.put(RegistryKey.stateOf(child), state);
     node.put(

@@ -3,7 +3,10 @@ package io.supervised.engine.registry.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -94,6 +97,22 @@ class StoredFormatsTest {
       assertThat(archive.countPassivatedByBean()).isEqualTo(Map.of("cart", 4L));
       assertThat(archive.countPassivated("eu:")).isEqualTo(1);
       assertThat(archive.countEntities(List.of("cart"), "eu:cart/")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void a_stored_witness_shows_that_the_rows_of_its_cluster_were_deleted() throws Exception {
+    try (TestDatabase database = new TestDatabase()) {
+      database.execute(Tables.ENTRY.create(Dialect.H2));
+      database.execute(
+          "INSERT INTO supervised_entry (id, cluster_name, newness, content) VALUES"
+              + " ('6570e209661e083381c24131efa102e33ee85875d10a94119bddd0d8d2043c0b', '#store', '1', X'00000001000000000000000c7769746e6573733a73686f7031')");
+      Store store = Store.in(database::source, "shop", 64, Clock.systemUTC())
+          .with(new FailurePolicy(true, Duration.ofSeconds(10)));
+
+      assertThat(store.open("a")).isEmpty();
+      assertThatThrownBy(() -> store.archive().orElseThrow().read(List.of("cart")))
+          .hasMessageContaining("SUPV04610");
     }
   }
 

@@ -69,7 +69,7 @@ final class StoredRegistry implements AutoCloseable {
     store.acceptLoss();
   }
 
-  private void migrate() throws SQLException {
+  void migrate() throws SQLException {
     EntryTable table = new EntryTable(ORIGIN);
     table.indexBy(StoredRegistry::segmentOf);
     TableMigration migration = new TableMigration(
