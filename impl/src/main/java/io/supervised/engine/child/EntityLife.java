@@ -20,12 +20,16 @@ public final class EntityLife {
   /** How long an entity that has not been created waits for the call that has started it. */
   private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(1);
 
+  private static final Duration MAX_WAIT_FOR_END = Duration.ofSeconds(1);
   private static final long RECORD_TIMEOUT_MILLIS = 1_000;
 
   private final LiveChild child;
 
   /** The time up to which the entry covers uses, in epoch milliseconds. */
   private volatile long recordedUntil;
+
+  /** When the termination was first seen, by {@link System#nanoTime}. */
+  private volatile OptionalLong endingSince = OptionalLong.empty();
 
   private volatile boolean used;
   private @Nullable CompletableFuture<OptionalLong> recording;
@@ -59,7 +63,20 @@ public final class EntityLife {
     } else if (isOverdue()) {
       return Presence.OVERDUE;
     }
-    return isStalled() && child.isTerminating() ? Presence.ENDED : Presence.PRESENT;
+    if (isStalled() && child.isTerminating()) {
+      return Presence.ENDED;
+    }
+    return isAboutToEnd() ? Presence.ENDING : Presence.PRESENT;
+  }
+
+  /** Such an entity answers no call, so a lookup had better wait for its end. The wait is short, because a receiver may be the one that asks. */
+  private boolean isAboutToEnd() {
+    if (!child.replicatedLedger().terminating()) {
+      return false;
+    } else if (endingSince.isEmpty()) {
+      endingSince = OptionalLong.of(System.nanoTime());
+    }
+    return System.nanoTime() - endingSince.getAsLong() < MAX_WAIT_FOR_END.toNanos();
   }
 
   /** Whether the entry alone does not tell that the entity exists. */

@@ -5,6 +5,8 @@ public enum Presence {
   PRESENT,
   /** No {@code @Creates} method has committed. */
   UNCREATED,
+  /** It has deleted itself, and is expected to have delivered its last messages in a moment. */
+  ENDING,
   /** It has deleted itself, and a receiver of its last messages may be waiting for it. */
   ENDED,
   /** Its expiry time has passed, and it has no work that would retain it. */

@@ -172,7 +172,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       return switch (requireNonNull(segment.controller(child)).presence()) {
         case PRESENT -> segment.replyWhenReplicated(child, present);
         case UNCREATED, ENDED -> Reply.of(Kind.ABSENT).now();
-        case OVERDUE, UNKNOWN -> Reply.unsettled();
+        case ENDING, OVERDUE, UNKNOWN -> Reply.unsettled();
       };
     }
     return segment.isKnownToHaveEnded(child)
