@@ -6,6 +6,7 @@
   <groupId>com.example</groupId>
   <artifactId>order-service</artifactId>
   <version>1.0-SNAPSHOT</version>
+  <packaging>war</packaging>
   <name>Supervised: order service example</name>
 
   <properties>
@@ -40,34 +41,57 @@
       <artifactId>supervised-cdi-extension</artifactId>
     </dependency>
 
-    <!-- the embedded runtime; an application server provides all of these -->
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-web-api</artifactId>
+      <version>10.0.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.config</groupId>
+      <artifactId>microprofile-config-api</artifactId>
+      <version>3.1.1</version>
+      <scope>provided</scope>
+    </dependency>
+
+    <!-- the tests and Main run on these instead of a server -->
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
       <version>5.1.7.Final</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
       <version>3.17.2</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.glassfish.jersey.containers</groupId>
       <artifactId>jersey-container-jdk-http</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.glassfish.jersey.ext.cdi</groupId>
       <artifactId>jersey-cdi1x</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.glassfish.jersey.inject</groupId>
       <artifactId>jersey-hk2</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.glassfish.jersey.media</groupId>
       <artifactId>jersey-media-json-binding</artifactId>
+      <scope>test</scope>
     </dependency>
-
+    <dependency>
+      <groupId>org.glassfish.jersey.ext</groupId>
+      <artifactId>jersey-bean-validation</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.supervised</groupId>
       <artifactId>supervised-junit</artifactId>
@@ -82,6 +106,7 @@
   </dependencies>
 
   <build>
+    <finalName>shop</finalName>
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
@@ -99,18 +124,18 @@
         </configuration>
       </plugin>
       <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.0</version>
+        <artifactId>maven-war-plugin</artifactId>
+        <version>3.4.0</version>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- builds and runs one node -->
+    <!-- builds and runs one node without a server -->
     <profile>
       <id>order-service</id>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -126,7 +151,6 @@
                   <goal>copy-dependencies</goal>
                 </goals>
                 <configuration>
-                  <includeScope>runtime</includeScope>
                   <outputDirectory>${project.build.directory}/lib</outputDirectory>
                   <overWriteSnapshots>true</overWriteSnapshots>
                 </configuration>
@@ -145,7 +169,7 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
-                  <commandlineArgs>-cp target/classes${path.separator}target/lib/* com.example.shop.Main</commandlineArgs>
+                  <commandlineArgs>-cp target/test-classes${path.separator}target/classes${path.separator}target/lib/* com.example.shop.Main</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

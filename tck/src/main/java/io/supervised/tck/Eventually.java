@@ -27,13 +27,17 @@ public final class Eventually {
 
   /** With a limit that is so many times as long. */
   public static void holds(int factor, ThrowingRunnable assertion) {
-    double multiplier =
-        Double.parseDouble(System.getProperty("supervised.tck.timeout-multiplier", "1"));
     Awaitility.await()
-        .atMost(Duration.ofMillis((long) (LIMIT.toMillis() * factor * multiplier)))
-        .pollInterval(Duration.ofMillis(20))
+        .atMost(Duration.ofMillis((long) (LIMIT.toMillis() * factor * multiplier())))
+        .pollInterval(
+            Duration.ofMillis(20L * factor * factor)) // polling must not slow down what takes long
         .ignoreExceptionsInstanceOf(IllegalStateException.class)
         .untilAsserted(assertion);
+  }
+
+  /** How much longer everything may take on this machine. */
+  public static double multiplier() {
+    return Double.parseDouble(System.getProperty("supervised.tck.timeout-multiplier", "1"));
   }
 
   /** These nodes are the members, each child of {@link Numbered} runs on exactly one of them, none on too many, and none is about to move. */

@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import io.supervised.CallerIdentity;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
@@ -8,7 +9,9 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.inject.Inject;
+import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -31,7 +34,9 @@ public class Order {
     CANCELLED
   }
 
-  public record Item(String sku, int quantity) {}
+  public record Item(
+      @Identifier String sku,
+      @Positive(message = "The quantity must be positive") int quantity) {}
 
   public record Summary(Status status, Item item, String receipt) {}
 
@@ -44,6 +49,9 @@ public class Order {
   ChildContext self;
 
   @Inject
+  CallerIdentity caller;
+
+  @Inject
   Entities<Stock> stocks;
 
   @Inject
@@ -54,15 +62,21 @@ public class Order {
   private Status status = Status.NEW;
 
   @Keep
+  private String customer;
+
+  @Keep
   private Item item;
 
   @Keep
   private String receipt;
 
   /** Places the order. Repeating the call with the same item changes nothing. */
+  @RolesAllowed("**")
   public Summary place(Item wanted) {
+    expectCustomer();
     if (!wanted.equals(item)) {
       expect(Status.NEW);
+      customer = caller.name().orElseThrow();
       item = wanted;
       status = Status.RESERVING;
       self.sendReliably(stock(), new Stock.Reserve(self.id(), item.quantity()));
@@ -81,11 +95,14 @@ public class Order {
   }
 
   /** Records the payment. A retry with the same key returns the same receipt. */
+  @RolesAllowed("**")
   public Summary pay(@IdempotencyKey String key) {
+    expectCustomer();
     expect(Status.AWAITING_PAYMENT);
     status = Status.PAID;
     receipt = UUID.randomUUID().toString();
     self.cancelReminder(TIMEOUT);
+    self.sendReliably(stock(), new Stock.Sold(receipt, item.quantity()));
     return summary();
   }
 
@@ -96,12 +113,20 @@ public class Order {
   }
 
   @ReadOnly
+  @RolesAllowed("**")
   public Summary summary() {
+    expectCustomer();
     return new Summary(status, item, receipt);
   }
 
   private Child<Stock> stock() {
     return stocks.child(item.sku());
+  }
+
+  private void expectCustomer() {
+    if (customer != null && !customer.equals(caller.name().orElseThrow())) {
+      throw new ForeignOrderException(self.id());
+    }
   }
 
   private void expect(Status expected) {

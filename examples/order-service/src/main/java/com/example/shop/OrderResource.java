@@ -3,6 +3,8 @@ package com.example.shop;
 import io.supervised.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -33,28 +35,28 @@ public class OrderResource {
   @PUT
   @Path("{id}")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Order.Summary place(@PathParam("id") String id, Order.Item item) {
-    Requests.check(item != null && item.quantity() > 0, "quantity must be positive");
-    Requests.identifier("sku", item.sku());
-    return orders.get(Requests.identifier("id", id)).place(item);
+  public Order.Summary place(
+      @PathParam("id") @Identifier String id, @NotNull @Valid Order.Item item) {
+    return orders.get(id).place(item);
   }
 
   @GET
   @Path("{id}")
-  public Order.Summary get(@PathParam("id") String id) {
+  public Order.Summary get(@PathParam("id") @Identifier String id) {
     return existing(id).summary();
   }
 
   @POST
   @Path("{id}/payment")
-  public Order.Summary pay(@PathParam("id") String id, @HeaderParam("Idempotency-Key") String key) {
-    Requests.identifier("Idempotency-Key", key);
+  public Order.Summary pay(
+      @PathParam("id") @Identifier String id,
+      @HeaderParam("Idempotency-Key") @Identifier String key) {
     return existing(id).pay(key);
   }
 
   private Order existing(String id) {
     return orders
-        .ifExists(Requests.identifier("id", id))
+        .ifExists(id)
         .orElseThrow(
             () -> new NotFoundException(Problems.response(404, "There is no order " + id)));
   }

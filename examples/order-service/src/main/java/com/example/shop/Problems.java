@@ -1,11 +1,14 @@
 package com.example.shop;
 
 import io.supervised.rest.SupervisedExceptionMapper;
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.ConstraintViolationException;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Maps exceptions to {@code application/problem+json} responses. */
 public final class Problems {
@@ -28,6 +31,28 @@ public final class Problems {
     @Override
     public Response toResponse(OrderStatusException exception) {
       return response(409, exception.getMessage());
+    }
+  }
+
+  @Provider
+  public static class ForeignOrder implements ExceptionMapper<ForeignOrderException> {
+    @Override
+    public Response toResponse(ForeignOrderException exception) {
+      return response(403, exception.getMessage());
+    }
+  }
+
+  @Provider
+  public static class InvalidRequest implements ExceptionMapper<ConstraintViolationException> {
+    @Override
+    public Response toResponse(ConstraintViolationException exception) {
+      return response(
+          400,
+          exception.getConstraintViolations().stream()
+              .map(ConstraintViolation::getMessage)
+              .distinct()
+              .sorted()
+              .collect(Collectors.joining("; ")));
     }
   }
 

@@ -7,7 +7,9 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
 
 /** The stock of one product. Its calls run one at a time, so it never oversells. */
 @SupervisedEntity
@@ -17,16 +19,24 @@ public class Stock {
 
   public record Release(int quantity) {}
 
+  public record Sold(String receipt, int quantity) {}
+
+  public record Report(long available, long sold) {}
+
   @Inject
   ChildContext self;
 
   @Inject
   Entities<Order> orders;
 
+  @Inject
+  Sales sales;
+
   @Keep
   private long available;
 
   /** Adds units once per key, and returns the new level. */
+  @RolesAllowed("manager")
   public long restock(@IdempotencyKey String key, int quantity) {
     available += quantity;
     return available;
@@ -44,6 +54,19 @@ public class Stock {
   @Receive
   void release(Release release) {
     available += release.quantity();
+  }
+
+  /** Runs again if its node dies after the database has committed, so the row has the receipt as its key. */
+  @Receive
+  @Transactional
+  void sold(Sold sold) {
+    sales.record(new Sale(sold.receipt(), self.id(), sold.quantity()));
+  }
+
+  @ReadOnly
+  @RolesAllowed("manager")
+  public Report report() {
+    return new Report(available, sales.unitsOf(self.id()));
   }
 
   @ReadOnly

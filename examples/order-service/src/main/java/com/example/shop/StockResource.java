@@ -3,6 +3,9 @@ package com.example.shop;
 import io.supervised.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -18,7 +21,8 @@ import jakarta.ws.rs.core.MediaType;
 @ApplicationScoped
 public class StockResource {
 
-  public record Units(int quantity) {}
+  public record Units(
+      @Positive(message = "The quantity must be positive") int quantity) {}
 
   public record Level(long available) {}
 
@@ -26,17 +30,16 @@ public class StockResource {
   Entities<Stock> stocks;
 
   @GET
-  public Level get(@PathParam("sku") String sku) {
-    return new Level(
-        stocks.ifExists(Requests.identifier("sku", sku)).map(Stock::available).orElse(0L));
+  public Level get(@PathParam("sku") @Identifier String sku) {
+    return new Level(stocks.ifExists(sku).map(Stock::available).orElse(0L));
   }
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Level restock(
-      @PathParam("sku") String sku, @HeaderParam("Idempotency-Key") String key, Units units) {
-    Requests.identifier("Idempotency-Key", key);
-    Requests.check(units != null && units.quantity() > 0, "quantity must be positive");
-    return new Level(stocks.get(Requests.identifier("sku", sku)).restock(key, units.quantity()));
+      @PathParam("sku") @Identifier String sku,
+      @HeaderParam("Idempotency-Key") @Identifier String key,
+      @NotNull @Valid Units units) {
+    return new Level(stocks.get(sku).restock(key, units.quantity()));
   }
 }

@@ -1,7 +1,24 @@
 package io.supervised.tck.server;
 
-/** What is checked on each server: a column of the table. */
+import static io.supervised.tck.server.Subject.ORDER_SERVICE;
+
+/** What is checked on each server: a column of a table. */
 public enum Check {
+  SHOP_START(ORDER_SERVICE, "recipe"),
+  SHOP_REST(ORDER_SERVICE, "JAX-RS, validation, exceptions"),
+  SHOP_JPA(ORDER_SERVICE, "JPA"),
+  SHOP_ROLLBACK(ORDER_SERVICE, "rollbacks"),
+  SHOP_HTTP_USER(ORDER_SERVICE, "user: HTTP"),
+  SHOP_SOCKET_USER(ORDER_SERVICE, "user: WebSocket"),
+  SHOP_EJB_USER(ORDER_SERVICE, "user: EJB"),
+  SHOP_REMINDER_USER(ORDER_SERVICE, "user: reminder"),
+  SHOP_MESSAGE_USER(ORDER_SERVICE, "user: message"),
+  SHOP_REDEPLOY(ORDER_SERVICE, "redeploy"),
+  SHOP_STOP_ONE(ORDER_SERVICE, "stop one"),
+  SHOP_STOP_ALL(ORDER_SERVICE, "stop all"),
+  SHOP_KILL(ORDER_SERVICE, "kill -9"),
+  SHOP_BALANCE(ORDER_SERVICE, "final balance"),
+
   CLUSTER("cluster, events"),
   DISCOVERY("beans of WAR and library"),
   SERVLET("in servlet"),
@@ -24,10 +41,20 @@ public enum Check {
   KILL("kill -9"),
   SERVER_WIDE("one jar for the server");
 
+  private final Subject subject;
   private final String title;
 
   Check(String title) {
+    this(Subject.INTEGRATION, title);
+  }
+
+  Check(Subject subject, String title) {
+    this.subject = subject;
     this.title = title;
+  }
+
+  Subject subject() {
+    return subject;
   }
 
   /** The heading of the column. */

@@ -25,10 +25,18 @@ final class ClassFiles {
 
   /** Those of the package that a class is in. */
   static ClassFiles besides(Class<?> one) {
+    return new ClassFiles(sourceOf(one), one.getPackageName().replace('.', '/'));
+  }
+
+  /** Those in a folder that a compiler has filled. */
+  static ClassFiles in(Path classes) {
+    return new ClassFiles(classes, "");
+  }
+
+  /** The folder or jar from which a class was loaded. */
+  static Path sourceOf(Class<?> type) {
     try {
-      return new ClassFiles(
-          Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI()),
-          one.getPackageName().replace('.', '/'));
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException odd) {
       throw new IllegalStateException(odd);
     }

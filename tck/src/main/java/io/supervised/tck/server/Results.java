@@ -1,41 +1,94 @@
 package io.supervised.tck.server;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.supervised.tck.server.ServerResult.Outcome;
-import java.util.Optional;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.opentest4j.TestAbortedException;
 
-/** Notes what became of each test. */
-final class Results implements TestWatcher {
+/** Fills a server's row with the outcome of each test, and skips the tests that cannot work. The subject's first check starts the cluster. */
+@SuppressWarnings("NullAway.Init") // begin sets them
+final class Results implements BeforeEachCallback, TestWatcher {
+
+  private final Subject subject;
+  private final Map<Check, String> details = new EnumMap<>(Check.class);
+  private Server server;
+  private ServerResult row;
+  private @Nullable String missing;
+  private boolean formed;
+
+  Results(Subject subject) {
+    this.subject = subject;
+  }
+
+  /** Starts the row of a server, and returns whether the server and a JDK for it are available. */
+  boolean begin(Server next) {
+    server = next;
+    row = new ServerResult(next.title());
+    details.clear();
+    missing = null;
+    formed = false;
+    try {
+      next.obtain();
+      Jdks.atLeast(next.oldestJava());
+    } catch (Server.MissingException reason) {
+      missing = String.valueOf(reason.getMessage());
+    }
+    return missing == null;
+  }
+
+  /** Lets the remaining checks run. */
+  void clusterFormed() {
+    formed = true;
+  }
+
+  /** Adds figures to a check, which the page shows if the check passes. */
+  void detail(Check check, String text) {
+    details.put(check, text);
+  }
+
+  /** Writes the row, unless the server was unavailable. */
+  void publish() throws IOException {
+    if (missing == null) {
+      ServersPage.publish(subject, server, row);
+    }
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    if (missing != null) {
+      throw new TestAbortedException(missing);
+    }
+    String limit = server.limits().get(check(context));
+    if (limit != null) {
+      throw new LimitException(limit);
+    }
+    assumeTrue(formed || check(context) == subject.checks().get(0), "there was no cluster");
+  }
 
   @Override
   public void testSuccessful(ExtensionContext context) {
-    note(context, Outcome.WORKS, test(context).detail(check(context)));
+    row.note(check(context), Outcome.WORKS, details.getOrDefault(check(context), ""));
   }
 
   @Override
   public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
-    String reason = cause == null ? "" : String.valueOf(cause.getMessage());
-    note(context, cause instanceof LimitException ? Outcome.LIMIT : Outcome.SKIPPED, reason);
+    row.note(
+        check(context),
+        cause instanceof LimitException ? Outcome.LIMIT : Outcome.SKIPPED,
+        cause == null ? "" : String.valueOf(cause.getMessage()));
   }
 
   @Override
   public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
-    note(context, Outcome.FAILS, String.valueOf(cause));
-  }
-
-  @Override
-  public void testDisabled(ExtensionContext context, Optional<String> reason) {
-    note(context, Outcome.SKIPPED, reason.orElse(""));
-  }
-
-  private static void note(ExtensionContext context, Outcome outcome, String text) {
-    test(context).result().note(check(context), outcome, text);
-  }
-
-  private static ServerTest test(ExtensionContext context) {
-    return (ServerTest) context.getRequiredTestInstance();
+    System.out.println(server + " fails in '" + check(context).title() + "': " + cause);
+    row.note(check(context), Outcome.FAILS, String.valueOf(cause));
   }
 
   private static Check check(ExtensionContext context) {

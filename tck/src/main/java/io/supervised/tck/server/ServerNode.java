@@ -45,6 +45,10 @@ final class ServerNode implements TckNode {
     return plan.port();
   }
 
+  int httpPort() {
+    return launch.port();
+  }
+
   Questions questions() {
     return questions;
   }
@@ -64,10 +68,19 @@ final class ServerNode implements TckNode {
    * @throws EndedException if it never will
    */
   boolean isUp() {
-    if (!process.isAlive()) {
+    requireAlive();
+    return questions.isThere(APPLICATION);
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Ends a wait for this node early, with an {@link EndedException}, if its process has ended. */
+  void requireAlive() {
+    if (!isAlive()) {
       throw new EndedException("node " + name() + " has ended; see " + log);
     }
-    return questions.isThere(APPLICATION);
   }
 
   @Override

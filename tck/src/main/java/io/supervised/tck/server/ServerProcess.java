@@ -1,5 +1,6 @@
 package io.supervised.tck.server;
 
+import io.supervised.tck.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,10 +12,11 @@ import java.util.concurrent.TimeoutException;
 /** The process of a node: a script, and the JVM that it started. */
 final class ServerProcess {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = Duration.ofSeconds((long) (60 * Eventually.multiplier()));
 
   /** For short runs, of two servers at once: compiling well takes longer than it saves. */
-  private static final String JVM = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+  private static final String JVM =
+      "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m";
 
   private final Process script;
 

@@ -1,47 +1,35 @@
 package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.tck.EntityScenario;
 import io.supervised.tck.EventScenario;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.Proves;
 import io.supervised.tck.application.Diary;
-import io.supervised.tck.server.Server.MissingException;
-import io.supervised.tck.server.kind.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.opentest4j.TestAbortedException;
 
 /** Two nodes in each of the chosen servers, from their start to their end: each test continues where the one before stopped. */
 @ParameterizedClass(name = "{0}", allowZeroInvocations = true)
 @MethodSource("io.supervised.tck.server.kind.Servers#chosen")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-@ExtendWith(Results.class)
 @Tag("servers")
 @SuppressWarnings("NullAway.Init") // each test continues with the nodes of the one before
 class ServerTest {
@@ -52,63 +40,28 @@ class ServerTest {
   @Parameter
   Server server;
 
-  private final Map<Check, String> details = new EnumMap<>(Check.class);
-  private @Nullable String missing;
-  private long begin;
-  private boolean formed;
+  @RegisterExtension
+  final Results results = new Results(Subject.INTEGRATION);
+
+  private boolean available;
   private ServerCluster cluster;
   private ServerNode a;
   private ServerNode b;
 
-  ServerResult result() {
-    return ServerResult.of(server);
-  }
-
-  String detail(Check check) {
-    return details.getOrDefault(check, "");
-  }
-
   @BeforeParameterizedClassInvocation
   void obtain() throws IOException {
-    result().clear();
-    details.clear();
-    missing = null;
-    formed = false;
-    begin = System.nanoTime();
-    try {
-      server.obtain();
+    available = results.begin(server);
+    if (available) {
       cluster = new ServerCluster(server, "", Archives.libraries());
-    } catch (MissingException reason) {
-      missing = reason.getMessage();
     }
   }
 
   @AfterParameterizedClassInvocation
   void end() throws IOException {
-    if (missing == null) {
+    if (available) {
       cluster.close();
     }
-    result().took(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin));
-  }
-
-  @AfterAll
-  static void show() throws IOException {
-    if (Servers.chosen().findAny().isPresent()) {
-      new ServersPage(Servers.all()).publish();
-    }
-  }
-
-  @BeforeEach
-  void skipWhatCannotWork(TestInfo test) {
-    if (missing != null) {
-      throw new TestAbortedException(missing);
-    }
-    Check check = test.getTestMethod().orElseThrow().getAnnotation(Shows.class).value();
-    String limit = server.limits().get(check);
-    if (limit != null) {
-      throw new LimitException(limit);
-    }
-    assumeTrue(formed || check == Check.CLUSTER, "there was no cluster");
+    results.publish();
   }
 
   @Test
@@ -123,7 +76,7 @@ class ServerTest {
     Eventually.settled(a, b);
     Eventually.holds(() -> assertThat(a.heard()).contains("up a", "up b"));
     Eventually.holds(() -> assertThat(b.heard()).contains("up a", "up b"));
-    formed = true;
+    results.clusterFormed();
   }
 
   @Test
@@ -185,20 +138,7 @@ class ServerTest {
     long balance = balance("deposit");
     assertThat(balance("vain")).isEqualTo(balance + 1);
     assertThat(balance("deposit")).as("after what was rolled back").isEqualTo(balance + 1);
-    assertStateFollowsTransactions();
-  }
-
-  private void assertStateFollowsTransactions() {
-    assertThat(pay(a, "insert")).isEqualTo("returned 1");
-    for (ServerNode caller : List.of(a, b)) {
-      for (String ending : List.of("insert", "rollbackOn", "keepOn", "crash")) {
-        assertThat(pay(caller, ending)).as(ending).isEqualTo("threw 1");
-      }
-      assertThat(pay(caller, "setRollbackOnly")).isEqualTo("returned 1");
-    }
-    assertThat(pay(a, "checked")).isEqualTo("threw 2");
-    assertThat(pay(b, "dontRollbackOn")).isEqualTo("threw 3");
-    assertThat(pay(a, "own")).isEqualTo("returned 4");
+    RollbackScenario.run(ending -> pay(a, ending), ending -> pay(b, ending));
   }
 
   private static String pay(ServerNode caller, String ending) {
@@ -364,7 +304,7 @@ class ServerTest {
       Starting.up(b);
       Eventually.settled(a, b);
     }
-    details.put(
+    results.detail(
         Check.REDEPLOY,
         (REDEPLOYS + " times; before: " + before + "; after: " + state() + ". " + server.keeps())
             .strip());
@@ -384,7 +324,7 @@ class ServerTest {
           + " and no child is given up, also of those that need session beans and a database")
   void no_call_fails_while_servers_restart_in_turn() throws IOException {
     long calls = new RollingRestart(server, a, b).calls(RESTARTS);
-    details.put(Check.TERMINATE, RESTARTS + " restarts, " + calls + " calls");
+    results.detail(Check.TERMINATE, RESTARTS + " restarts, " + calls + " calls");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.supervised.tck.shop;
 
 import io.supervised.Supervised;
-import jakarta.annotation.security.RolesAllowed;
 import jakarta.ejb.Schedule;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotBlank;
@@ -21,11 +20,6 @@ public class Checkout {
 
   public String user() {
     return user.getName();
-  }
-
-  @RolesAllowed("manager")
-  public String refund() {
-    return "refunded by " + user.getName();
   }
 
   public String place(@NotBlank(message = "name an item") String item) {

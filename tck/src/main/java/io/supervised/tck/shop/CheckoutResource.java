@@ -13,7 +13,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 
 /** Calls a {@link Checkout}, and handles no exception itself. */
-@Path("/")
+@Path("checkout")
 @Produces("text/plain")
 @RequestScoped
 @SuppressWarnings("NullAway.Init") // injected
@@ -28,7 +28,6 @@ public class CheckoutResource {
     Checkout checkout = supervisor.child(Checkout.class, "checkout@" + node).proxy();
     return switch (action) {
       case "user" -> checkout.user();
-      case "refund" -> checkout.refund();
       case "blank" -> checkout.place("");
       case "reorder" -> checkout.reorder();
       case "reserve" -> checkout.reserve();

@@ -9,7 +9,6 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServlet;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,15 +54,13 @@ final class ShopRelease {
 
   private ShopRelease() {}
 
-  static Path war(int release, Path parent) throws IOException, URISyntaxException {
+  static Path war(int release, Path parent) throws IOException {
     Path folder = Files.createDirectories(parent.resolve("release-" + release));
     Path source = Files.writeString(
         folder.resolve("Shop.java"), SOURCE.replaceAll("<<(.*?)\\|(.*?)>>", "$" + release));
     List<String> classPath = new ArrayList<>();
     for (Class<?> api : List.of(Keep.class, HttpServlet.class, Inject.class, Stereotype.class)) {
-      classPath.add(
-          Path.of(api.getProtectionDomain().getCodeSource().getLocation().toURI())
-              .toString());
+      classPath.add(ClassFiles.sourceOf(api).toString());
     }
     assertThat(ToolProvider.getSystemJavaCompiler()
             .run(

@@ -13,6 +13,10 @@ final class Commands {
 
   static void run(Map<String, String> environment, List<String> command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder
+        .environment()
+        .put(
+            "JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m");
     builder.environment().putAll(environment);
     Process process = builder.start();
     process.getOutputStream().close();

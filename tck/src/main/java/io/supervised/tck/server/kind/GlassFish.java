@@ -1,23 +1,31 @@
 package io.supervised.tck.server.kind;
 
+import io.supervised.tck.server.ApplicationServer;
 import io.supervised.tck.server.Check;
 import io.supervised.tck.server.Launch;
 import io.supervised.tck.server.Maven;
 import io.supervised.tck.server.NodePlan;
+import io.supervised.tck.server.Production;
 import io.supervised.tck.server.Server;
 import io.supervised.tck.server.ServerFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** GlassFish, and Payara Server, which is driven alike. */
-final class GlassFish implements Server {
+final class GlassFish implements ApplicationServer {
 
   private static final String DOMAIN = "d";
+
+  // ports, above the base of a domain
+  private static final int ADMIN = 48;
+  private static final int HTTP = 80;
 
   private final String id;
   private final String title;
@@ -96,6 +104,49 @@ final class GlassFish implements Server {
 
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
+    Launch launch = createDomain(plan);
+    Files.copy(plan.describedWar(), applications(plan).resolve("tck.war"));
+    if (plan.serverWide().isPresent()) {
+      Files.copy(plan.serverWide().get(), domain(plan).resolve("lib/supervised.jar"));
+    }
+    return launch;
+  }
+
+  @Override
+  public String recipeHeading() {
+    return "Payara Server and GlassFish";
+  }
+
+  @Override
+  public Launch prepare(NodePlan plan, Production production) throws IOException {
+    Launch launch = createDomain(plan);
+    Files.copy(production.driver(), domain(plan).resolve("lib/postgresql.jar"));
+    return launch;
+  }
+
+  /** The recipe's commands need a running domain. */
+  @Override
+  public void afterFirstStart(NodePlan plan, Production production) throws IOException {
+    Map<String, String> environment = new HashMap<>(production.environment());
+    environment.put("AS_JAVA", plan.java().toString());
+    environment.put("AS_ADMIN_HOST", "127.0.0.1");
+    environment.put("AS_ADMIN_PORT", Integer.toString(plan.port() + ADMIN));
+    environment.put(
+        "PATH", distribution().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+    Commands.run(environment, List.of("sh", "-ec", production.recipe()));
+    Path part = Files.copy(production.war(), plan.folder().resolve("application.part"));
+    Files.move(part, applications(plan).resolve(production.war().getFileName()));
+  }
+
+  private static Path domain(NodePlan plan) {
+    return plan.folder().resolve(DOMAIN);
+  }
+
+  private static Path applications(NodePlan plan) throws IOException {
+    return Files.createDirectories(domain(plan).resolve("autodeploy"));
+  }
+
+  private Launch createDomain(NodePlan plan) throws IOException {
     String asadmin = distribution().resolve("bin").resolve("asadmin").toString();
     Map<String, String> environment =
         Map.of("AS_JAVA", plan.java().toString(), "JAVA_HOME", plan.java().toString());
@@ -111,16 +162,10 @@ final class GlassFish implements Server {
             "--portbase",
             Integer.toString(base),
             DOMAIN));
-    Path domain = plan.folder().resolve(DOMAIN);
-    configure(domain.resolve("config").resolve("domain.xml"), plan);
-    Path applications = Files.createDirectories(domain.resolve("autodeploy"));
-    Files.copy(plan.describedWar(), applications.resolve("tck.war"));
-    if (plan.serverWide().isPresent()) {
-      Files.copy(plan.serverWide().get(), domain.resolve("lib").resolve("supervised.jar"));
-    }
+    configure(domain(plan).resolve("config/domain.xml"), plan);
     List<String> start = List.of(
         asadmin, "start-domain", "--domaindir", plan.folder().toString(), "--verbose", DOMAIN);
-    return new Launch(start, environment, base + 80, Optional.of(applications));
+    return new Launch(start, environment, base + HTTP, Optional.of(applications(plan)));
   }
 
   private static void configure(Path domain, NodePlan plan) throws IOException {

@@ -1,9 +1,10 @@
 package io.supervised.tck.server.kind;
 
+import io.supervised.tck.server.ApplicationServer;
 import io.supervised.tck.server.Launch;
 import io.supervised.tck.server.Maven;
 import io.supervised.tck.server.NodePlan;
-import io.supervised.tck.server.Server;
+import io.supervised.tck.server.Production;
 import io.supervised.tck.server.ServerFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Open Liberty with the features that the application uses. */
-final class OpenLiberty implements Server {
+final class OpenLiberty implements ApplicationServer {
 
   private static final String VERSION = "26.0.0.3";
 
@@ -57,7 +58,7 @@ final class OpenLiberty implements Server {
 
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
-    Path server = plan.folder().resolve("servers").resolve("s");
+    Path server = serverFolder(plan);
     Path applications = Files.createDirectories(server.resolve("apps"));
     Files.copy(plan.war(), applications.resolve("tck.war"));
     if (plan.serverWide().isPresent()) {
@@ -65,9 +66,39 @@ final class OpenLiberty implements Server {
       Files.copy(plan.serverWide().get(), global.resolve("supervised.jar"));
     }
     Files.writeString(server.resolve("server.xml"), configuration(plan, database()));
+    return launch(plan, applications);
+  }
+
+  @Override
+  public String recipeHeading() {
+    return "Open Liberty";
+  }
+
+  @Override
+  public Launch prepare(NodePlan plan, Production production) throws IOException {
+    Path server = serverFolder(plan);
+    Path applications = Files.createDirectories(server.resolve("dropins"));
+    Files.copy(production.war(), applications.resolve(production.war().getFileName()));
+    Files.copy(production.driver(), server.resolve("postgresql.jar"));
+    Files.writeString(
+        server.resolve("server.xml"),
+        "<server>%s%s</server>".formatted(production.recipe(), endpoint(plan)));
+    return launch(plan, applications);
+  }
+
+  private static Path serverFolder(NodePlan plan) {
+    return plan.folder().resolve("servers").resolve("s");
+  }
+
+  private static String endpoint(NodePlan plan) {
+    return "<httpEndpoint id=\"defaultHttpEndpoint\" host=\"127.0.0.1\" httpPort=\"%d\" httpsPort=\"-1\"/>"
+        .formatted(plan.port());
+  }
+
+  private static Launch launch(NodePlan plan, Path applications) throws IOException {
     List<String> options = new ArrayList<>(List.of("-Xmx384m"));
     options.addAll(plan.options());
-    Files.write(server.resolve("jvm.options"), options);
+    Files.write(serverFolder(plan).resolve("jvm.options"), options);
     return new Launch(
         List.of(distribution().resolve("bin").resolve("server").toString(), "run", "s"),
         Map.of(
@@ -104,7 +135,7 @@ final class OpenLiberty implements Server {
             <feature>mpHealth-4.0</feature>
             <feature>mpTelemetry-2.0</feature>
           </featureManager>
-          <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="%d" httpsPort="-1"/>
+          %s
           <dataSource id="DefaultDataSource" type="javax.sql.XADataSource">
             <jdbcDriver javax.sql.XADataSource="org.h2.jdbcx.JdbcDataSource">
               <library><file name="%s"/></library>
@@ -114,7 +145,7 @@ final class OpenLiberty implements Server {
           <applicationMonitor updateTrigger="polled" pollingRate="500ms"/>
           %s
         </server>
-        """.formatted(plan.port(), database, applications(plan));
+        """.formatted(endpoint(plan), database, applications(plan));
   }
 
   @Override

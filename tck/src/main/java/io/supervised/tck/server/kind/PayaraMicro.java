@@ -1,9 +1,11 @@
 package io.supervised.tck.server.kind;
 
+import io.supervised.tck.server.ApplicationServer;
 import io.supervised.tck.server.Check;
 import io.supervised.tck.server.Launch;
 import io.supervised.tck.server.Maven;
 import io.supervised.tck.server.NodePlan;
+import io.supervised.tck.server.Production;
 import io.supervised.tck.server.Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Payara Micro, with its own cluster off or on. */
-final class PayaraMicro implements Server {
+final class PayaraMicro implements ApplicationServer {
 
   private static final String ADDED =
       "applications are given at its start alone, and this check adds one later";
@@ -61,7 +63,7 @@ final class PayaraMicro implements Server {
         Check.DATABASE,
         Server.NO_DATABASE,
         Check.REDEPLOY,
-        "it has no redeployment from outside",
+        "see the redeploy column of the order service",
         Check.TWO_APPLICATIONS,
         ADDED,
         Check.EAR,
@@ -92,6 +94,35 @@ final class PayaraMicro implements Server {
 
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
+    return launch(plan, plan.war(), List.of());
+  }
+
+  @Override
+  public String recipeHeading() {
+    return "Payara Micro";
+  }
+
+  @Override
+  public Launch prepare(NodePlan plan, Production production) throws IOException {
+    Path script = Files.writeString(plan.folder().resolve("shop.asadmin"), production.recipe());
+    // It watches a folder below its temporary root, unless it is given another.
+    Path applications = Files.createDirectories(plan.folder().resolve("autodeploy"));
+    Path watch = Files.writeString(
+        plan.folder().resolve("watch.asadmin"),
+        "set configs.config.server-config.admin-service.das-config.autodeploy-dir=" + applications
+            + "\n");
+    Launch launch = launch(
+        plan,
+        production.war(),
+        List.of(
+            "--addlibs", production.driver().toString(),
+            "--prebootcommandfile", watch.toString(),
+            "--postbootcommandfile", script.toString()));
+    return new Launch(
+        launch.command(), launch.environment(), launch.port(), Optional.of(applications));
+  }
+
+  private Launch launch(NodePlan plan, Path war, List<String> options) throws IOException {
     List<String> command = new ArrayList<>(List.of(plan.javaCommand(), "-Xmx384m"));
     command.addAll(plan.options());
     // in a folder that stays it would deploy the application of its last run, and then the one it
@@ -100,14 +131,16 @@ final class PayaraMicro implements Server {
     command.addAll(List.of(
         "-jar",
         jar().toString(),
+        "--disablephonehome",
         "--deploy",
-        plan.war().toString(),
+        war.toString(),
         "--contextroot",
-        "/tck",
+        "/" + war.getFileName().toString().replace(".war", ""),
         "--port",
         Integer.toString(plan.port())));
+    command.addAll(options);
     if (!hazelcast) {
-      command.add("--noCluster");
+      command.add("--nohazelcast");
     }
     return new Launch(command, Map.of(), plan.port(), Optional.empty());
   }

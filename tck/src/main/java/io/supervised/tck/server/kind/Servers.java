@@ -1,6 +1,7 @@
 package io.supervised.tck.server.kind;
 
 import io.supervised.tck.application.se.Main;
+import io.supervised.tck.server.ApplicationServer;
 import io.supervised.tck.server.Check;
 import io.supervised.tck.server.Server;
 import java.util.Arrays;
@@ -47,6 +48,11 @@ public final class Servers {
             .map(String::trim)
             .filter(name -> !name.isEmpty())
             .map(Servers::named);
+  }
+
+  /** Those of them that have a recipe for production. */
+  public static Stream<ApplicationServer> chosenApplicationServers() {
+    return chosen().filter(ApplicationServer.class::isInstance).map(ApplicationServer.class::cast);
   }
 
   /** The first of them, if there is one. */

@@ -1,9 +1,11 @@
 package io.supervised.tck.server.kind;
 
+import io.supervised.tck.server.ApplicationServer;
 import io.supervised.tck.server.Check;
 import io.supervised.tck.server.Launch;
 import io.supervised.tck.server.Maven;
 import io.supervised.tck.server.NodePlan;
+import io.supervised.tck.server.Production;
 import io.supervised.tck.server.Server;
 import io.supervised.tck.server.ServerFiles;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Apache TomEE plume, which has CDI 3.0. */
-final class TomEe implements Server {
+final class TomEe implements ApplicationServer {
 
   private static final String VERSION = "9.0.0";
 
@@ -70,6 +72,24 @@ final class TomEe implements Server {
 
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
+    return install(plan, plan.war());
+  }
+
+  @Override
+  public String recipeHeading() {
+    return "TomEE";
+  }
+
+  @Override
+  public Launch prepare(NodePlan plan, Production production) throws IOException {
+    Launch launch = install(plan, production.war());
+    Files.copy(production.driver(), plan.folder().resolve("lib/postgresql.jar"));
+    Files.writeString(
+        plan.folder().resolve("conf/tomee.xml"), "<tomee>" + production.recipe() + "</tomee>");
+    return launch;
+  }
+
+  private static Launch install(NodePlan plan, Path war) throws IOException {
     Path distribution = distribution();
     Path base = plan.folder();
     ServerFiles.copy(distribution.resolve("conf"), base.resolve("conf"));
@@ -83,7 +103,7 @@ final class TomEe implements Server {
         base.resolve("conf").resolve("system.properties"),
         "openejb.deploymentId.format = {appId}/{ejbJarId}/{ejbName}\n");
     Path applications = base.resolve("webapps");
-    Files.copy(plan.war(), applications.resolve("tck.war"));
+    Files.copy(war, applications.resolve(war.getFileName()));
     return new Launch(
         List.of(distribution.resolve("bin").resolve("catalina.sh").toString(), "run"),
         Map.of(

@@ -1,21 +1,23 @@
 package io.supervised.tck.server.kind;
 
+import io.supervised.tck.server.ApplicationServer;
 import io.supervised.tck.server.Check;
 import io.supervised.tck.server.Launch;
 import io.supervised.tck.server.Maven;
 import io.supervised.tck.server.NodePlan;
-import io.supervised.tck.server.Server;
+import io.supervised.tck.server.Production;
 import io.supervised.tck.server.ServerFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** WildFly in one of its standalone configurations. */
-final class WildFly implements Server {
+final class WildFly implements ApplicationServer {
 
   private static final String VERSION = "39.0.1.Final";
 
@@ -37,6 +39,9 @@ final class WildFly implements Server {
 
   private final String id;
   private final String configuration;
+
+  /** The configuration that each recipe has produced. It is the same for all nodes, and takes seconds to make. */
+  private final Map<String, String> configured = new HashMap<>();
 
   WildFly(String id, String configuration) {
     this.id = id;
@@ -93,11 +98,54 @@ final class WildFly implements Server {
 
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
+    Launch launch = install(plan, plan.war());
+    Path file = configurationFile(plan);
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("<extensions>", "<extensions>" + OBSERVED_BY)
+            .replace("<profile>", "<profile>" + OBSERVATION));
+    return launch;
+  }
+
+  @Override
+  public String recipeHeading() {
+    return "WildFly";
+  }
+
+  @Override
+  public Launch prepare(NodePlan plan, Production production) throws IOException {
+    Launch launch = install(plan, production.war());
+    Files.copy(production.driver(), launch.deployments().orElseThrow().resolve("postgresql.jar"));
+    String known = configured.get(production.recipe());
+    if (known == null) {
+      Path script = Files.writeString(
+          plan.folder().resolve("recipe.cli"),
+          "embed-server --server-config=" + configuration + "\n" + production.recipe());
+      Commands.run(
+          Map.of(
+              "JAVA_HOME",
+              plan.java().toString(),
+              "JAVA_OPTS",
+              "-Djboss.server.base.dir=" + plan.folder()),
+          List.of(distribution().resolve("bin/jboss-cli.sh").toString(), "--file=" + script));
+      configured.put(production.recipe(), Files.readString(configurationFile(plan)));
+    } else {
+      Files.writeString(configurationFile(plan), known);
+    }
+    return launch;
+  }
+
+  private Path configurationFile(NodePlan plan) {
+    return plan.folder().resolve("configuration").resolve(configuration);
+  }
+
+  private Launch install(NodePlan plan, Path war) throws IOException {
     Path distribution = distribution();
     ServerFiles.copy(distribution.resolve("standalone"), plan.folder());
-    configure(plan.folder().resolve("configuration").resolve(configuration));
+    configure(configurationFile(plan));
     Path deployments = plan.folder().resolve("deployments");
-    Files.copy(plan.war(), deployments.resolve("tck.war"));
+    Files.copy(war, deployments.resolve(war.getFileName()));
     List<String> command = new ArrayList<>(List.of(
         distribution.resolve("bin").resolve("standalone.sh").toString(),
         "-c",
@@ -122,15 +170,13 @@ final class WildFly implements Server {
   }
 
   /**
-   * It looks for applications each second, is observed, and no port is above 65535 or among those that the system draws from.
+   * It looks for applications each second, and no port is above 65535 or among those that the system draws from.
    */
   private static void configure(Path file) throws IOException {
     String text = Files.readString(file)
         .replace("scan-interval=\"5000\"", "scan-interval=\"1000\"")
         .replace("port=\"55200\"", "port=\"9200\"")
-        .replace("port=\"54200\"", "port=\"9250\"")
-        .replace("<extensions>", "<extensions>" + OBSERVED_BY)
-        .replace("<profile>", "<profile>" + OBSERVATION);
+        .replace("port=\"54200\"", "port=\"9250\"");
     Files.writeString(file, text);
   }
 

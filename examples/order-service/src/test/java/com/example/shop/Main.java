@@ -3,11 +3,13 @@ package com.example.shop;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.ws.rs.SeBootstrap;
+import jakarta.ws.rs.core.Application;
 import java.io.InputStream;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.LogManager;
 
-/** Runs one node until Ctrl+C. An application server does not need this class. */
+/** Runs one node with the orders and the stock until Ctrl+C, without a server, a database or logins. */
 public final class Main {
 
   private Main() {}
@@ -27,8 +29,19 @@ public final class Main {
   static SeBootstrap.Instance listen(int port) throws InterruptedException, ExecutionException {
     SeBootstrap.Configuration address =
         SeBootstrap.Configuration.builder().host("127.0.0.1").port(port).build();
-    return SeBootstrap.start(new ShopApplication(), address)
-        .toCompletableFuture()
-        .get();
+    return SeBootstrap.start(new Resources(), address).toCompletableFuture().get();
+  }
+
+  private static final class Resources extends Application {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(
+          OrderResource.class,
+          StockResource.class,
+          Problems.FailedCall.class,
+          Problems.WrongStatus.class,
+          Problems.InvalidRequest.class,
+          Problems.UnreadableBody.class);
+    }
   }
 }

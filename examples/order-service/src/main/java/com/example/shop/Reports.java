@@ -1,0 +1,17 @@
+package com.example.shop;
+
+import io.supervised.Entities;
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+
+/** A session bean that calls an entity from within its transaction, as its own caller. */
+@Stateless
+public class Reports {
+
+  @Inject
+  Entities<Stock> stocks;
+
+  public Stock.Report of(String sku) {
+    return stocks.ifExists(sku).map(Stock::report).orElse(new Stock.Report(0, 0));
+  }
+}

@@ -1,0 +1,38 @@
+package io.supervised.tck.server;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** An application that is deployed on the servers: a table of the page. */
+enum Subject {
+  ORDER_SERVICE("Order service", """
+      `OrderServiceTest` deploys the WAR of the [order service](../../examples/order-service/README.md), with a few added probe classes, on two nodes and PostgreSQL. It reads the settings and the server's recipe from [Going to production](../operations/production.md). It adds only the node's name, address and ports, the users, a short payment timeout, and the durability of one probe.
+
+      * The **user** columns check the name and the roles that reach a local and a remote child, for an anonymous caller, a customer and a manager.
+      * **Redeploy, stop and kill** happen while clients place and pay orders, and book rows with `@TransactionalState`. Afterwards, the test checks every change that was acknowledged. Clients repeat a request after a 503 or 504.
+      * The **final balance** requires that reminders have cancelled all unpaid orders, and that the stock and the table of sales agree with the paid ones."""),
+  INTEGRATION("Integration with the container", """
+      `ServerTest` deploys a test application on two nodes of each runtime, without a store.""");
+
+  private final String heading;
+  private final String introduction;
+
+  Subject(String heading, String introduction) {
+    this.heading = heading;
+    this.introduction = introduction;
+  }
+
+  String heading() {
+    return heading;
+  }
+
+  String introduction() {
+    return introduction;
+  }
+
+  List<Check> checks() {
+    return Arrays.stream(Check.values())
+        .filter(check -> check.subject() == this)
+        .toList();
+  }
+}

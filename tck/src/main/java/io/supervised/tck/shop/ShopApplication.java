@@ -1,8 +1,0 @@
-package io.supervised.tck.shop;
-
-import jakarta.ws.rs.ApplicationPath;
-import jakarta.ws.rs.core.Application;
-
-/** Lets the server discover the resources and providers. */
-@ApplicationPath("/")
-public class ShopApplication extends Application {}

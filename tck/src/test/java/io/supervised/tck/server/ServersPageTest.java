@@ -1,0 +1,42 @@
+package io.supervised.tck.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.tck.server.ServerResult.Outcome;
+import io.supervised.tck.server.kind.Servers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class ServersPageTest {
+
+  @Test
+  void the_published_page_is_read_without_loss() throws IOException {
+    String page = Files.readString(Path.of("../docs/reference/servers.md"));
+
+    assertThat(ServersPage.parse(page).text()).isEqualTo(page);
+  }
+
+  @Test
+  void a_run_replaces_its_own_row_and_notes_and_keeps_the_others() {
+    ServersPage first = new ServersPage();
+    first.put(
+        Subject.ORDER_SERVICE, Servers.named("wildfly"), row("Old", Outcome.FAILS, "outdated"));
+    first.put(Subject.ORDER_SERVICE, Servers.named("tomee"), row("Other", Outcome.LIMIT, "reason"));
+
+    ServersPage second = ServersPage.parse(first.text());
+    second.put(Subject.ORDER_SERVICE, Servers.named("wildfly"), row("New", Outcome.WORKS, ""));
+
+    assertThat(second.text())
+        .contains("| New | `wildfly` | yes | not run |")
+        .contains("| Other | `tomee` | – <sup>1</sup> | not run |", "\n1. reason\n")
+        .doesNotContain("| Old |", "outdated");
+  }
+
+  private static ServerResult row(String title, Outcome outcome, String text) {
+    ServerResult row = new ServerResult(title);
+    row.note(Check.SHOP_START, outcome, text);
+    return row;
+  }
+}

@@ -1,0 +1,97 @@
+package io.supervised.tck.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.tck.application.web.bank.Purse;
+import io.supervised.tck.shop.Checkout;
+import io.supervised.tck.shop.stopping.Tally;
+import jakarta.transaction.Transactional;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/** Packs WARs with the settings for production. The example is no dependency of this module, so its sources are compiled here. */
+final class ShopWar {
+
+  private static final Path SOURCES = Path.of("../examples/order-service/src/main");
+  private static final String CLASSES = "WEB-INF/classes/";
+  private static final String SETTINGS = CLASSES + "META-INF/microprofile-config.properties";
+
+  private ShopWar() {}
+
+  /** The settings that the order service ships with. */
+  static String settings() throws IOException {
+    return Files.readString(SOURCES.resolve("webapp").resolve(SETTINGS));
+  }
+
+  /** The order service as its POM packs it, and the probes. */
+  static Path orderService(Path folder) throws IOException {
+    Path war = folder.resolve("shop.war");
+    try (JarFileWriter out = new JarFileWriter(war)) {
+      ClassFiles.in(compile(folder.resolve("classes"))).addTo(out, CLASSES, file -> true);
+      addFiles(SOURCES.resolve("resources"), CLASSES, out);
+      addFiles(SOURCES.resolve("webapp"), "", out);
+      ClassFiles.besides(Checkout.class).addTo(out, CLASSES, file -> true);
+      ClassFiles.besides(Purse.class)
+          .addTo(out, CLASSES, file -> file.matches(".*/(Account|Payments|Purse)\\.class"));
+      addLibraries(out);
+    }
+    return war;
+  }
+
+  /** An application that names the data source nowhere but in its settings. */
+  static Path withoutPersistenceUnit(Path folder) throws IOException {
+    Path war = folder.resolve("shop.war");
+    try (JarFileWriter out = new JarFileWriter(war)) {
+      ClassFiles.besides(Tally.class).addTo(out, CLASSES, file -> true);
+      out.add(SETTINGS, ProductionGuide.block("Settings").getBytes(UTF_8));
+      addLibraries(out);
+    }
+    return war;
+  }
+
+  private static Path compile(Path classes) throws IOException {
+    Stream<Path> provided = Stream.of(
+            "jakarta.platform:jakarta.jakartaee-web-api:10.0.0:jar",
+            "org.eclipse.microprofile.config:microprofile-config-api:3.1.1:jar")
+        .map(Maven::artifact);
+    String classPath = Stream.concat(Archives.libraries().stream(), provided)
+        .map(Path::toString)
+        .collect(joining(File.pathSeparator));
+    List<String> arguments = new ArrayList<>(
+        List.of("-proc:none", "--release", "17", "-cp", classPath, "-d", classes.toString()));
+    files(SOURCES.resolve("java")).forEach(source -> arguments.add(source.toString()));
+    assertThat(ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, arguments.toArray(String[]::new)))
+        .as("the exit code of javac")
+        .isZero();
+    return classes;
+  }
+
+  private static void addLibraries(JarFileWriter out) throws IOException {
+    List<Path> jars = new ArrayList<>(Archives.libraries());
+    jars.add(ClassFiles.sourceOf(Transactional.class)); // Maven packs it, as Infinispan needs it
+    for (Path jar : jars) {
+      out.add("WEB-INF/lib/" + jar.getFileName(), Files.readAllBytes(jar));
+    }
+  }
+
+  private static void addFiles(Path root, String prefix, JarFileWriter out) throws IOException {
+    for (Path file : files(root)) {
+      out.add(prefix + root.relativize(file), Files.readAllBytes(file));
+    }
+  }
+
+  private static List<Path> files(Path root) throws IOException {
+    try (Stream<Path> inside = Files.walk(root)) {
+      return inside.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+}
