@@ -211,6 +211,7 @@ public final class SupervisedRuntime {
   /** Called on a thread of the application, before its own startup observers. From now on, the calls of other threads wait for the node. */
   public void initializing() {
     contexts.capture();
+    requireNonNull(dataSources).lookUpInAdvance(serverResources);
   }
 
   /** Called on a thread of the application, once its beans can be used. */

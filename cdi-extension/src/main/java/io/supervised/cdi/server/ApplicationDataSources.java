@@ -10,6 +10,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -42,6 +43,22 @@ public final class ApplicationDataSources implements DataSourceLookup {
   @Override
   public synchronized DataSource find(String name) {
     return found.computeIfAbsent(name, wanted -> inContexts(() -> lookUp(wanted)));
+  }
+
+  /**
+   * Looks names up in JNDI on the application's thread, before that thread waits for the node to start. Open Liberty blocks any other thread
+   * that enters the application's contexts until the application has started. A name that is not bound yet is left to {@link #find}.
+   */
+  public synchronized void lookUpInAdvance(List<String> names) {
+    for (String name : names) {
+      try {
+        if (!name.isEmpty()) {
+          found.computeIfAbsent(name, wanted -> inNaming(wanted).orElse(null));
+        }
+      } catch (RuntimeException notYet) {
+        ExtensionLog.LOG.debugf(notYet, "JNDI does not provide '%s' yet", name);
+      }
+    }
   }
 
   private DataSource lookUp(String name) {

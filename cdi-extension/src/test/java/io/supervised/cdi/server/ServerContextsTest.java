@@ -10,6 +10,8 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.jboss.modules.ModuleClassLoader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +25,7 @@ class ServerContextsTest {
   private final ApplicationContexts contexts = new ApplicationContexts();
   private Invocation current = new Invocation("shop", new ArrayList<>());
   private boolean disabled;
+  private int entries;
 
   @BeforeEach
   void deploy() {
@@ -40,6 +43,7 @@ class ServerContextsTest {
   private Executor contextualProxy() {
     Invocation captured = new Invocation(current.application(), new ArrayList<>());
     return task -> {
+      entries++;
       if (disabled) {
         throw new IllegalStateException("disabled");
       }
@@ -68,6 +72,22 @@ class ServerContextsTest {
     });
     assertThat(nested).isEqualTo(fresh);
     assertThat(contexts.in(() -> current)).isEqualTo(fresh);
+  }
+
+  /** On Open Liberty, a thread that entered them would wait for the starting thread, which waits for the node. */
+  @Test
+  void a_data_source_that_was_looked_up_in_advance_is_found_without_entering_the_contexts() {
+    DataSource shop = new JdbcDataSource();
+    DataSource late = new JdbcDataSource();
+    TestNaming.bind("jdbc/shop", shop);
+    ApplicationDataSources sources = new ApplicationDataSources(null, contexts);
+
+    sources.lookUpInAdvance(List.of("jdbc/shop", "jdbc/late"));
+    TestNaming.bind("jdbc/late", late);
+
+    assertThat(sources.find("jdbc/shop")).isSameAs(shop);
+    assertThat(entries).isZero();
+    assertThat(sources.find("jdbc/late")).isSameAs(late);
   }
 
   @Test
