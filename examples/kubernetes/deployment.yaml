@@ -66,14 +66,8 @@ spec:                                      # no replicas: the autoscaler owns th
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: SUPERVISED_TRANSPORT_DATA_SOURCE
-              value: java:/jdbc/shop-cluster   # its own pool: an exhausted one stops all children
-            - name: SUPERVISED_STORE_DATA_SOURCE
-              value: java:/jdbc/shop-store
-            - name: SUPERVISED_STORE_ON_FAILURE
-              value: refuse
-            - name: SUPERVISED_DEFAULTS_DURABILITY
-              value: each-call
+            - name: SUPERVISED_DATA_SOURCE
+              value: jdbc/shop             # for discovery, the tie-breaker and a strict store
             - name: SUPERVISED_ADMIN_PORT
               value: "17700"
             - name: SUPERVISED_ADMIN_TOKEN

@@ -27,7 +27,7 @@ public class TicketTable {
 
   private static final String FIND = "SELECT id FROM ticket WHERE assignee = ? ORDER BY id";
 
-  @Resource(lookup = "java:comp/DefaultDataSource")
+  @Resource(lookup = "jdbc/shop")
   DataSource database;
 
   /** Writes the row, unless the table has this version or a newer one. */

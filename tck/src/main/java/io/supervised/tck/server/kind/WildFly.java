@@ -60,7 +60,8 @@ final class WildFly implements ApplicationServer {
 
   @Override
   public String howToAdd() {
-    return "`supervised-cdi-extension` as a dependency of the WAR";
+    return "`supervised-cdi-extension` as a dependency of the WAR. Health and OpenTelemetry need"
+        + " their subsystems, which this configuration lacks and the test adds";
   }
 
   @Override
