@@ -65,12 +65,28 @@ public final class TransactionalRows {
   public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
     Row row = table.row(EntryChange.write(key, entry));
     try (Connection connection = dataSource.get().getConnection()) {
-      if (connection.getAutoCommit()) {
+      if (!isEnlisted(connection)) {
         throw new SQLException(StoreLog.LOG.notEnlisted());
       }
       return RowStatements.of(table, connection).updateInTransaction(row);
     } catch (SQLException failed) {
       throw withoutState(failed);
+    }
+  }
+
+  /**
+   * Open Liberty reports auto-commit even for an enlisted connection. JDBC forbids enabling it within a distributed transaction, whereas the
+   * call changes nothing on a connection that really commits each statement.
+   */
+  private static boolean isEnlisted(Connection connection) throws SQLException {
+    if (!connection.getAutoCommit()) {
+      return true;
+    }
+    try {
+      connection.setAutoCommit(true);
+      return false;
+    } catch (SQLException withinTransaction) {
+      return true;
     }
   }
 

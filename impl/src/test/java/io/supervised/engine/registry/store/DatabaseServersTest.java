@@ -74,6 +74,22 @@ class DatabaseServersTest {
       transaction.commit();
     }
     assertThat(rows.read("order")).isEqualTo(TestFrames.running(3));
+    try (Connection transaction = server.source().getConnection()) {
+      TransactionalRows enlisted = enlisted(claimingAutoCommit(transaction));
+      assertThat(enlisted.updateInTransaction("order", TestFrames.running(4))).isTrue();
+      transaction.rollback();
+    }
+    assertThat(rows.read("order")).isEqualTo(TestFrames.running(3));
+  }
+
+  /** Behaves like an enlisted connection of Open Liberty. */
+  private static Connection claimingAutoCommit(Connection connection) {
+    return Intercepted.of(Connection.class, connection, (operation, arguments, real) -> {
+      if (operation.getName().equals("setAutoCommit") && arguments[0].equals(true)) {
+        throw new SQLException("not allowed during a global transaction");
+      }
+      return operation.getName().equals("getAutoCommit") ? true : real.proceed();
+    });
   }
 
   private static TransactionalRows enlisted(Connection transaction) throws SQLException {
