@@ -75,10 +75,13 @@ final class IdentityLookup {
       return Identity.ANONYMOUS;
     }
     try {
-      for (IdentitySource source : sources) {
+      for (int first = 0; first < sources.size(); first++) {
+        IdentitySource source = sources.get(first);
+        List<IdentitySource> others = sources.subList(first + 1, sources.size());
         Optional<String> name = source.name();
         if (name.isPresent()) {
-          return identityOf(name.get(), source::isInRole);
+          return identityOf(
+              name.get(), role -> source.isInRole(role) || confirm(others, name, role));
         }
       }
       return Identity.ANONYMOUS;
@@ -87,6 +90,12 @@ final class IdentityLookup {
     } catch (RuntimeException failed) {
       throw ContextLog.LOG.notCaptured("principal", failed);
     }
+  }
+
+  /** Within a session bean, the servlet request still names the user, but GlassFish denies each role and Open Liberty throws. Another view
+   * of the same user knows the roles. */
+  private static boolean confirm(List<IdentitySource> views, Optional<String> name, String role) {
+    return views.stream().anyMatch(view -> view.name().equals(name) && view.isInRole(role));
   }
 
   /** A class of its own, so that the API is linked only where it exists. */
@@ -147,8 +156,8 @@ final class IdentityLookup {
     public boolean isInRole(String role) {
       try {
         return roles.test(role);
-      } catch (IllegalStateException undeclared) { // by the session bean that is running
-        ContextLog.LOG.debugf(undeclared, "The container cannot test the role '%s'", role);
+      } catch (RuntimeException inSessionBean) { // an undeclared role, or the wrong view for it
+        ContextLog.LOG.debugf(inSessionBean, "The container cannot test the role '%s'", role);
         return false;
       }
     }

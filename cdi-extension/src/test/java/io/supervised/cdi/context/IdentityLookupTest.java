@@ -11,6 +11,7 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.inject.Singleton;
 import jakarta.security.enterprise.SecurityContext;
+import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.security.Principal;
@@ -76,6 +77,24 @@ class IdentityLookupTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void roles_that_the_request_cannot_tell_come_from_another_view_of_the_same_user(
+      boolean throwing) {
+    try (SeContainer container = SeContainerInitializer.newInstance()
+        .disableDiscovery()
+        .addBeanClasses(Security.class, RequestInSessionBean.class)
+        .initialize()) {
+      container.select(RequestInSessionBean.class).get().throwing = throwing;
+      IdentityLookup lookup =
+          new IdentityLookup(container, Set.of("clerk", "manager"), () -> false);
+      assertThat(lookup.current()).isEqualTo(new Identity(Optional.of("ada"), Set.of("manager")));
+
+      container.select(Security.class).get().user = "bob";
+      assertThat(lookup.current()).isEqualTo(new Identity(Optional.of("ada"), Set.of()));
+    }
+  }
+
   private static <T> T withCaller(Class<T> api, Principal manager) {
     return api.cast(Proxy.newProxyInstance(
         api.getClassLoader(),
@@ -89,6 +108,25 @@ class IdentityLookupTest {
         .disableDiscovery()
         .addBeanClasses(Security.class)
         .initialize();
+  }
+
+  @Singleton
+  static class RequestInSessionBean {
+    boolean throwing;
+
+    @Produces
+    HttpServletRequest request() {
+      Principal ada = () -> "ada";
+      return (HttpServletRequest) Proxy.newProxyInstance(
+          getClass().getClassLoader(),
+          new Class<?>[] {HttpServletRequest.class},
+          (proxy, method, arguments) -> {
+            if (arguments != null && throwing) {
+              throw new ClassCastException("not a web module");
+            }
+            return arguments == null ? ada : false;
+          });
+    }
   }
 
   @Singleton

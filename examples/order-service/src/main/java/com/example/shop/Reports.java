@@ -1,11 +1,13 @@
 package com.example.shop;
 
 import io.supervised.Entities;
+import jakarta.annotation.security.DeclareRoles;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 
 /** A session bean that calls an entity from within its transaction, as its own caller. */
 @Stateless
+@DeclareRoles("manager")
 public class Reports {
 
   @Inject

@@ -1,10 +1,12 @@
 package io.supervised.tck.shop.callers;
 
+import jakarta.annotation.security.DeclareRoles;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 
 /** A session bean as the caller. */
 @Stateless
+@DeclareRoles("manager")
 @SuppressWarnings("NullAway.Init") // injected
 public class RightsBean {
 
