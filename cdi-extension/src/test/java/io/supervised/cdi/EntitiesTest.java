@@ -23,6 +23,7 @@ import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.spi.Unmanaged;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -164,6 +165,19 @@ class EntitiesTest {
   @AfterAll
   static void stop() {
     application.close();
+  }
+
+  @Test
+  void a_component_that_the_container_announces_late_is_injected() {
+    Unannounced component = new Unmanaged<>(
+            application.container().getBeanManager(), Unannounced.class)
+        .newInstance()
+        .produce()
+        .inject()
+        .get();
+
+    assertThat(component.notes.child("late").name()).isEqualTo("memo/late");
+    assertThat(component.note.name()).isEqualTo("memo/late");
   }
 
   @Test
@@ -368,6 +382,16 @@ class EntitiesTest {
         .hasMessageContaining("SUPV05903");
 
     assertThat(shop.orders.get(1).add()).isEqualTo(1);
+  }
+
+  /** No bean, and therefore unknown during discovery, like a servlet on GlassFish. */
+  static class Unannounced {
+    @Inject
+    Entities<Note> notes;
+
+    @Inject
+    @ChildName("late")
+    Child<Note> note;
   }
 
   @Dependent

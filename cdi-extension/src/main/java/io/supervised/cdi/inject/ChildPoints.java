@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -39,7 +40,16 @@ import org.jspecify.annotations.Nullable;
 public final class ChildPoints {
 
   /** The type and qualifier of an injection point. */
-  private record Asked(Type type, boolean named) {}
+  private record Asked(Type type, boolean named) {
+
+    /** Compares without {@code equals}, because each container has its own classes for types. */
+    boolean isLike(Asked other) {
+      return named == other.named
+          && isWrapper(other.type)
+          && is(Child.class, type) == is(Child.class, other.type)
+          && Objects.equals(typeOf(type), typeOf(other.type));
+    }
+  }
 
   private final List<InjectionPoint> points = new ArrayList<>();
   private final List<InjectionPoint> others = new ArrayList<>();
@@ -173,6 +183,10 @@ public final class ChildPoints {
       Supplier<Supervisor> supervisor) {
     Set<Asked> asked = new LinkedHashSet<>();
     points.forEach(point -> asked.add(new Asked(point.getType(), named(point) != null)));
+    foreseeable(beans).stream()
+        .filter(each -> asked.stream().noneMatch(each::isLike))
+        .toList()
+        .forEach(asked::add);
     for (Asked each : asked) {
       event
           .addBean()
@@ -185,6 +199,25 @@ public final class ChildPoints {
               beans,
               supervisor.get()));
     }
+  }
+
+  /** What a point may ask for that the container has not announced. GlassFish announces those of a servlet only when it is first used. */
+  private static Set<Asked> foreseeable(Collection<SupervisedBean> beans) {
+    Set<Asked> asked = new LinkedHashSet<>();
+    for (SupervisedBean bean : beans) {
+      List<Class<?>> types = new ArrayList<>(List.of(bean.type().getInterfaces()));
+      types.add(bean.type());
+      types.removeIf(type -> type.getTypeParameters().length > 0);
+      for (Class<?> type : types) {
+        asked.add(new Asked(new WrapperType(Child.class, type), true));
+        if (EntityType.of(type, beans).isPresent()) {
+          asked.add(new Asked(new WrapperType(Entities.class, type), false));
+        } else if (onlyChild(type, beans).isPresent()) {
+          asked.add(new Asked(new WrapperType(Child.class, type), false));
+        }
+      }
+    }
+    return asked;
   }
 
   /** Returns the {@link Child}, the {@link Entities} or the proxy that an injection point asks for. */
