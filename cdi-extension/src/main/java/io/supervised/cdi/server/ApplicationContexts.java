@@ -73,11 +73,12 @@ public final class ApplicationContexts implements Executor {
       if (executor != null) {
         executor.execute(task);
       }
-    } catch (IllegalStateException notRunning) {
+    } catch (RuntimeException notRunning) {
       // a server may refuse its contexts while it deploys or undeploys an application
       if (attempt.begun) {
         throw notRunning;
       }
+      ExtensionLog.LOG.debug("the server refuses the application's contexts", notRunning);
     }
     if (!attempt.begun) {
       task.run();

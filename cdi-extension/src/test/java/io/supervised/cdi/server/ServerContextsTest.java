@@ -24,7 +24,7 @@ class ServerContextsTest {
 
   private final ApplicationContexts contexts = new ApplicationContexts();
   private Invocation current = new Invocation("shop", new ArrayList<>());
-  private boolean disabled;
+  private RuntimeException refusal;
   private int entries;
 
   @BeforeEach
@@ -44,8 +44,8 @@ class ServerContextsTest {
     Invocation captured = new Invocation(current.application(), new ArrayList<>());
     return task -> {
       entries++;
-      if (disabled) {
-        throw new IllegalStateException("disabled");
+      if (refusal != null) {
+        throw refusal;
       }
       Invocation outer = current;
       current = captured;
@@ -90,10 +90,17 @@ class ServerContextsTest {
     assertThat(sources.find("jdbc/late")).isSameAs(late);
   }
 
+  /** GlassFish does so while it records the application in its configuration. */
+  @Test
+  void work_runs_whatever_the_server_throws_to_refuse_its_contexts() throws Exception {
+    refusal = new NullPointerException();
+    assertThat(contexts.in(() -> "done")).isEqualTo("done");
+  }
+
   @Test
   void work_counts_as_that_of_the_node_even_if_the_server_refuses_its_contexts() throws Exception {
     assertThat(contexts.in(contexts::areApplied)).isTrue();
-    disabled = true;
+    refusal = new IllegalStateException("disabled");
     assertThat(contexts.in(contexts::areApplied)).isTrue();
     assertThat(contexts.areApplied()).isFalse();
   }
