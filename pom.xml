@@ -64,6 +64,7 @@
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
+    <mysql.version>9.4.0</mysql.version>
     <jmh.version>1.37</jmh.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.13.8</nullaway.version>
@@ -725,7 +726,7 @@
     <profile>
       <id>servers</id>
       <properties>
-        <test>ServerTest,OtherGridTest</test>
+        <test>ServerTest,OtherGridTest,OrderServiceTest</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <server-tests.phase>integration-test</server-tests.phase>
       </properties>

@@ -130,7 +130,7 @@
     <dependency>
       <groupId>com.mysql</groupId>
       <artifactId>mysql-connector-j</artifactId>
-      <version>9.4.0</version>
+      <version>${mysql.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

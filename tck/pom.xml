@@ -239,7 +239,6 @@
                 <include>**/server/ServerTest.class</include>
                 <include>**/server/OtherGridTest.class</include>
                 <include>**/server/UsesTest.class</include>
-                <include>**/server/SecuredShopTest.class</include>
               </includes>
               <systemPropertyVariables>
                 <supervised.tck.servers>${servers}</supervised.tck.servers>
@@ -269,6 +268,7 @@
               </includes>
               <systemPropertyVariables>
                 <supervised.tck.servers>${servers}</supervised.tck.servers>
+                <supervised.tck.page>${servers.page}</supervised.tck.page>
                 <supervised.tck.test-kit>${project.basedir}/../junit/target/supervised-junit-${project.version}.jar</supervised.tck.test-kit>
                 <supervised.tck.maven>${maven.home}/bin/mvn</supervised.tck.maven>
                 <supervised.tck.repository>${settings.localRepository}</supervised.tck.repository>

@@ -208,7 +208,7 @@ public final class SupervisedRuntime {
     stubUsers.warn(deployment::isSupervised);
   }
 
-  /** Called on a thread of the application, before its own startup observers. From now on, the calls of other threads wait for the node. */
+  /** Called on a thread of the application, before its own startup observers. */
   public void initializing() {
     contexts.capture();
     requireNonNull(dataSources).lookUpInAdvance(serverResources);
