@@ -37,7 +37,7 @@ public record Adapter(
         type,
         form,
         GenericForms.VARIABLES,
-        toForm,
+        value -> toForm.apply(value),
         stored -> stored == null ? null : fromForm.apply(stored),
         value -> false);
   }
