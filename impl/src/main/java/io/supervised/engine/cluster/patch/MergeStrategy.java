@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.patch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.infinispan.factories.GlobalComponentRegistry;
@@ -67,16 +68,26 @@ public final class MergeStrategy extends PreferAvailabilityStrategy {
       AvailabilityStrategyContext context, Map<Address, CacheStatusResponse> statuses) {
     resolution.abandon();
     Map<Address, CacheStatusResponse> partitions = new HashMap<>(statuses);
+    int latest = statuses.values().stream()
+        .map(CacheStatusResponse::getCacheTopology)
+        .filter(Objects::nonNull)
+        .mapToInt(CacheTopology::getTopologyId)
+        .max()
+        .orElse(0);
     partitions.replaceAll((member, status) ->
-        isResolving(status.getCacheTopology()) ? asOwnPartition(member, status) : status);
+        isResolving(status.getCacheTopology()) ? asOwnPartition(member, status, latest) : status);
     super.onPartitionMerge(keepingPhase(context), partitions);
   }
 
-  /** Infinispan resolves conflicts only between partitions, so a member whose resolution was interrupted counts as one. */
-  private CacheStatusResponse asOwnPartition(Address member, CacheStatusResponse status) {
+  /**
+   * Infinispan resolves conflicts only between partitions, so a member whose resolution was interrupted counts as one. It gets the highest
+   * topology id of all members. With a lower one, Infinispan would take it for a part of another partition, and discard its entries.
+   */
+  private CacheStatusResponse asOwnPartition(
+      Address member, CacheStatusResponse status, int topologyId) {
     CacheTopology shared = status.getCacheTopology();
     CacheTopology own = new CacheTopology(
-        shared.getTopologyId(),
+        topologyId,
         shared.getRebalanceId(),
         shared.getCurrentCH(),
         shared.getPendingCH(),

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.infinispan.AdvancedCache;
 import org.infinispan.commands.write.PutKeyValueCommand;
 import org.infinispan.commons.CacheException;
 import org.infinispan.conflict.impl.DefaultConflictManager;
@@ -33,6 +34,10 @@ import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.interceptors.AsyncInterceptorChain;
 import org.infinispan.interceptors.DDAsyncInterceptor;
+import org.infinispan.partitionhandling.AvailabilityMode;
+import org.infinispan.remoting.transport.Transport;
+import org.infinispan.topology.CacheTopology;
+import org.infinispan.topology.LocalTopologyManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -157,6 +162,36 @@ class MergeStrategyTest {
 
   @Test
   void the_comparison_is_repeated_after_another_merge() throws Exception {
+    assertAllEntriesAfterAnotherMerge();
+  }
+
+  @Test
+  void the_comparison_is_repeated_although_only_one_member_has_the_last_topology()
+      throws Exception {
+    AdvancedCache<?, ?> cache = grids.get(0).cache().getAdvancedCache();
+    Transport transport = cache.getRpcManager().getTransport();
+    CacheTopology shared = cache.getDistributionManager().getCacheTopology();
+    LocalTopologyManager local = ComponentRegistry.componentOf(cache, LocalTopologyManager.class);
+    CacheTopology next = new CacheTopology(
+        shared.getTopologyId() + 1,
+        shared.getRebalanceId(),
+        shared.getCurrentCH(),
+        null,
+        shared.getPhase(),
+        shared.getActualMembers(),
+        shared.getMembersPersistentUUIDs());
+    assertThat(local.handleTopologyUpdate(
+            cache.getName(),
+            next,
+            AvailabilityMode.AVAILABLE,
+            transport.getViewId(),
+            transport.getCoordinator()))
+        .succeedsWithin(SOON);
+
+    assertAllEntriesAfterAnotherMerge();
+  }
+
+  private void assertAllEntriesAfterAnotherMerge() throws Exception {
     Grid newcomer = TestGrid.alone(endpoints.get(3));
     newcomer.connect();
     try {
