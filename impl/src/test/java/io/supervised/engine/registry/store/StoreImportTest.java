@@ -163,7 +163,10 @@ class StoreImportTest {
         .map(CompletableFuture::join)
         .toList();
     await().atMost(SOON).until(() -> TestNodes.areBalanced(started));
-    started.forEach(node -> assertThat(node.countPassivatedChildren()).isEqualTo(children));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(started)
+            .allSatisfy(node -> assertThat(node.countPassivatedChildren()).isEqualTo(children)));
     started.forEach(FaultInjection::crash);
   }
 
