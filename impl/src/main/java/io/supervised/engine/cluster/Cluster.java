@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
@@ -12,6 +13,7 @@ import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
+import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.CatchUpGuard;
@@ -208,10 +210,12 @@ public final class Cluster {
    * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
   public ReplicatedMap startData(ClusterEvents events, Scheduler scheduler, Executor senders) {
+    FallbackCounter repeated = new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
     DirectWrites direct = grid()
         .channel()
         .openFrames(
-            "/states", frames -> new DirectWrites(gridAddress(), frames, scheduler, senders));
+            "/states",
+            frames -> new DirectWrites(gridAddress(), frames, scheduler, senders, repeated::count));
     directWrites = Optional.of(direct);
     try {
       return startCache(events, direct);

@@ -56,7 +56,7 @@ class DirectWritesOnGridTest {
         .openFrames(
             "/states",
             frames -> new DirectWrites(
-                grid.member().data(), frames, (millis, task) -> {}, Runnable::run));
+                grid.member().data(), frames, (millis, task) -> {}, Runnable::run, () -> {}));
 
     new ContainerReplica(grid.cache(), Optional.empty(), writes).attach();
     await()

@@ -113,7 +113,11 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         replicated,
         Optional.empty(),
         new DirectWrites(
-            UUID.randomUUID(), (to, frame) -> false, (millis, task) -> {}, Runnable::run));
+            UUID.randomUUID(),
+            (to, frame) -> false,
+            (millis, task) -> {},
+            Runnable::run,
+            () -> {}));
   }
 
   public Member member() {

@@ -2,7 +2,6 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -80,8 +79,7 @@ public final class DirectWrites implements FrameChannel.Receiver {
   private final Map<UUID, SendQueue> queues = new ConcurrentHashMap<>();
   private final Map<Long, Write> inFlight = new ConcurrentHashMap<>();
   private final AtomicBoolean sweepScheduled = new AtomicBoolean();
-  private final FallbackCounter repeated =
-      new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
+  private final Runnable unconfirmed;
 
   /** A node that restarts on the application's channel has the same address, and must not accept replies to its predecessor. */
   private final AtomicLong ids = new AtomicLong(System.nanoTime());
@@ -93,9 +91,16 @@ public final class DirectWrites implements FrameChannel.Receiver {
    *
    * @param self this node's address in the data grid
    * @param senders runs tasks that may block on another node
+   * @param unconfirmed runs for each write that ends without a confirmation
    */
-  public DirectWrites(UUID self, FrameChannel channel, Scheduler scheduler, Executor senders) {
+  public DirectWrites(
+      UUID self,
+      FrameChannel channel,
+      Scheduler scheduler,
+      Executor senders,
+      Runnable unconfirmed) {
     this.self = self;
+    this.unconfirmed = unconfirmed;
     this.scheduler = scheduler;
     this.newQueue = to -> new SendQueue(channel, senders, to);
   }
@@ -166,7 +171,7 @@ public final class DirectWrites implements FrameChannel.Receiver {
   private void fail(long id) {
     Write write = inFlight.remove(id);
     if (write != null) {
-      repeated.count();
+      unconfirmed.run();
       write.outcome.ended(false);
     }
   }

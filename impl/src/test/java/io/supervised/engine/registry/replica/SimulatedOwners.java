@@ -50,7 +50,8 @@ final class SimulatedOwners {
 
     Owner(UUID id) {
       this.id = id;
-      this.writes = new DirectWrites(id, this, (millis, task) -> timers.add(task), Runnable::run);
+      this.writes =
+          new DirectWrites(id, this, (millis, task) -> timers.add(task), Runnable::run, () -> {});
       writes.attach(this);
     }
 
