@@ -135,7 +135,7 @@ final class ExtensionState {
     runtime.warnOfBypassedStubs();
   }
 
-  /** A server may accept requests from now on, and go on doing so if the start fails. */
+  /** A server may accept requests from now on, and continues to do so if the start fails. */
   void initializing() {
     runtime.initializing();
     supervisor().expectStart();

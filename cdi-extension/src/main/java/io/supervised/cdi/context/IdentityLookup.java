@@ -34,7 +34,7 @@ final class IdentityLookup {
   /**
    * Finds the sources.
    *
-   * @param inNodeContexts whether the thread has the contexts that the node has captured, whose user is whoever deployed the application
+   * @param inNodeContexts whether the thread has the contexts that the node has captured, whose user is the deployer of the application
    */
   IdentityLookup(Instance<Object> beans, Set<String> roles, BooleanSupplier inNodeContexts) {
     this.roles = roles;

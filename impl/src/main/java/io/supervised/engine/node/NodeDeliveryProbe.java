@@ -44,7 +44,7 @@ public record NodeDeliveryProbe(Node node) {
     node.parts.host.deliveries().clockChanged();
   }
 
-  /** The cluster-wide events that are under way on this node. */
+  /** The cluster-wide events that are in flight on this node. */
   public EventTraffic events() {
     return node.parts.broadcaster.traffic();
   }

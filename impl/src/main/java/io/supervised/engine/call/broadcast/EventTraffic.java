@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The events that are under way on one node, for a test that waits until all are handled. Reading it is not atomic, so a cluster is idle
+ * The events that are in flight on one node, for a test that waits until all are handled. Reading it is not atomic, so a cluster is idle
  * only if two readings in a row are idle and equal.
  *
  * @param busy the observing classes and the peers whose queues are being worked on
