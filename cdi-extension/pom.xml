@@ -321,8 +321,9 @@
               <artifactSet>
                 <excludes>
                   <exclude>jakarta.*:*</exclude>
-                  <!-- supervised-impl contains a relocated copy, which ProtoStream uses too -->
+                  <!-- supervised-impl contains relocated copies of these; ProtoStream uses that of Jackson too -->
                   <exclude>com.fasterxml.jackson.*:*</exclude>
+                  <exclude>info.picocli:picocli</exclude>
                 </excludes>
               </artifactSet>
               <!-- what servers have in other versions; Infinispan and JGroups name classes in text files and must stay -->
@@ -334,10 +335,6 @@
                 <relocation>
                   <pattern>io.smallrye.common</pattern>
                   <shadedPattern>io.supervised.shaded.smallrye.common</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>picocli</pattern>
-                  <shadedPattern>io.supervised.shaded.picocli</shadedPattern>
                 </relocation>
               </relocations>
               <filters>

@@ -25,6 +25,31 @@
     <dependency>
       <groupId>org.infinispan</groupId>
       <artifactId>infinispan-core</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- would come in two versions; the modules that are used follow below -->
+          <groupId>io.smallrye.common</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <!-- ProtoStream needs it only to convert from JSON -->
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-core</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- this and the next are for the thread pools of Infinispan -->
+      <groupId>io.smallrye.common</groupId>
+      <artifactId>smallrye-common-constraint</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.common</groupId>
+      <artifactId>smallrye-common-cpu</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>
@@ -73,6 +98,11 @@
           <!-- Infinispan brings a later one -->
           <groupId>org.wildfly.common</groupId>
           <artifactId>wildfly-common</artifactId>
+        </exclusion>
+        <exclusion>
+          <!-- only for signing requests and self-signed certificates -->
+          <groupId>org.wildfly.security</groupId>
+          <artifactId>wildfly-elytron-x500-cert-util</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -176,12 +206,18 @@
               <artifactSet>
                 <includes>
                   <include>com.fasterxml.jackson.*:*</include>
+                  <!-- the command line also runs from WEB-INF/lib, beside the application's own picocli -->
+                  <include>info.picocli:picocli</include>
                 </includes>
               </artifactSet>
               <relocations>
                 <relocation>
                   <pattern>com.fasterxml.jackson</pattern>
                   <shadedPattern>io.supervised.shaded.jackson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>picocli</pattern>
+                  <shadedPattern>io.supervised.shaded.picocli</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
@@ -197,6 +233,12 @@
                   <artifact>*:jackson-dataformat-cbor</artifact>
                   <includes>
                     <include>com/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>*:picocli</artifact>
+                  <includes>
+                    <include>picocli/**</include>
                   </includes>
                 </filter>
               </filters>

@@ -172,7 +172,8 @@
             <configuration>
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>supervised-faults</excludeArtifactIds>
+              <!-- supervised-impl contains Jackson and picocli, and its published POM omits them -->
+              <excludeArtifactIds>supervised-faults,jackson-core,jackson-dataformat-cbor,picocli</excludeArtifactIds>
               <excludeGroupIds>org.junit.jupiter,org.junit.platform,org.assertj,org.awaitility,org.hamcrest,org.opentest4j,org.apiguardian,net.bytebuddy,jakarta.transaction</excludeGroupIds>
             </configuration>
           </execution>

@@ -48,6 +48,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- Infinispan would bring it into the WAR -->
+      <groupId>jakarta.transaction</groupId>
+      <artifactId>jakarta.transaction-api</artifactId>
+      <version>2.0.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.microprofile.config</groupId>
       <artifactId>microprofile-config-api</artifactId>
       <version>3.1.1</version>

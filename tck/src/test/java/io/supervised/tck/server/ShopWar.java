@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.tck.application.web.bank.Purse;
 import io.supervised.tck.shop.Checkout;
 import io.supervised.tck.shop.stopping.Tally;
-import jakarta.transaction.Transactional;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,9 +75,7 @@ final class ShopWar {
   }
 
   private static void addLibraries(JarFileWriter out) throws IOException {
-    List<Path> jars = new ArrayList<>(Archives.libraries());
-    jars.add(ClassFiles.sourceOf(Transactional.class)); // Maven packs it, as Infinispan needs it
-    for (Path jar : jars) {
+    for (Path jar : Archives.libraries()) {
       out.add("WEB-INF/lib/" + jar.getFileName(), Files.readAllBytes(jar));
     }
   }
