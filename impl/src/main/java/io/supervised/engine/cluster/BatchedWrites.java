@@ -40,7 +40,7 @@ final class BatchedWrites {
     try {
       map.evalMany(small, keepingTheNewer()).forEach(written::remove);
       return written;
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException failed) { // also for the missing result of a silent failure
       ClusterLog.LOG.debugf(failed, "%d entries are not written together", small.size());
       return Set.of();
     }

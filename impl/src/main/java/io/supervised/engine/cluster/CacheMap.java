@@ -100,9 +100,14 @@ public final class CacheMap implements ReplicatedMap {
                 () -> ended.accept(confirmed)));
   }
 
+  /** In a distributed cache, a multi-key write can hold its locks until the remote timeout. */
+  @Override
+  public boolean writesBatches() {
+    return replicated;
+  }
+
   @Override
   public Set<String> writeBatch(Map<String, byte[]> entries) {
-    // in a distributed cache, a multi-key write can hold its locks until the remote timeout
     return replicated ? batched.write(entries) : Set.of();
   }
 

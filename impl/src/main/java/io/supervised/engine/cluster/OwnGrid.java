@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.jgroups.MergeCoordinatorPolicy;
+import io.supervised.engine.cluster.patch.BatchFailures;
 import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.DiscardedRequestRetrier;
 import io.supervised.engine.cluster.patch.GridMembership;
@@ -46,6 +47,7 @@ final class OwnGrid implements Grid {
     DiscardedRequestRetrier.retryAfterMerges(
         (JGroupsTransport) cache.getAdvancedCache().getRpcManager().getTransport());
     DepartedListeners.ignore(cache);
+    BatchFailures.report(cache);
     StalledTopologyMonitor.watch(
         cache.getAdvancedCache(),
         channel.raw().getProtocolStack().findProtocol(GridMembership.class));

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.cluster.jgroups.GroupChannel;
+import io.supervised.engine.cluster.patch.BatchFailures;
 import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import org.infinispan.Cache;
@@ -83,6 +84,7 @@ final class ProvidedGrid implements Grid {
     defined = true;
     Cache<String, byte[]> cache = InitialTransfer.complete(manager.getCache(cacheName));
     DepartedListeners.ignore(cache);
+    BatchFailures.report(cache);
     return cache;
   }
 

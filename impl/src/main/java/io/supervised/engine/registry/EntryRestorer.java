@@ -14,21 +14,10 @@ public final class EntryRestorer {
   private static final int MAX_IN_FLIGHT = 256;
 
   private final ReplicatedMap map;
-  private final boolean repairing;
   private final Map<String, byte[]> discarded = new ConcurrentHashMap<>();
 
   public EntryRestorer(ReplicatedMap map) {
-    this(map, false);
-  }
-
-  private EntryRestorer(ReplicatedMap map, boolean repairing) {
     this.map = map;
-    this.repairing = repairing;
-  }
-
-  /** A restoration that also rewrites the entries that it finds, because only some of their owners may have them. */
-  public static EntryRestorer repairing(ReplicatedMap map) {
-    return new EntryRestorer(map, true);
   }
 
   /**
@@ -38,59 +27,68 @@ public final class EntryRestorer {
    * @return the entries whose write is not confirmed
    */
   public Map<String, byte[]> restore(Map<String, byte[]> entries) throws InterruptedException {
+    return restore(entries, false);
+  }
+
+  /** As {@link #restore}, but also rewrites the entries that it finds, because only some of their owners may have them. */
+  public Map<String, byte[]> repair(Map<String, byte[]> entries) throws InterruptedException {
+    return restore(entries, true);
+  }
+
+  private Map<String, byte[]> restore(Map<String, byte[]> entries, boolean repairing)
+      throws InterruptedException {
     Map<String, byte[]> horizons = new HashMap<>(entries);
     horizons.keySet().removeIf(key -> !TombstoneHorizon.isKey(key));
     Map<String, byte[]> others = new HashMap<>(entries);
     others.keySet().removeAll(horizons.keySet());
-    Map<String, byte[]> failed = restoreConcurrently(others);
-    failed.putAll(failed.isEmpty() ? restoreConcurrently(horizons) : horizons);
+    Map<String, byte[]> failed = restoreConcurrently(others, repairing);
+    failed.putAll(failed.isEmpty() ? restoreConcurrently(horizons, repairing) : horizons);
     return failed;
   }
 
-  private Map<String, byte[]> restoreConcurrently(Map<String, byte[]> entries)
+  private Map<String, byte[]> restoreConcurrently(Map<String, byte[]> entries, boolean repairing)
       throws InterruptedException {
     Map<String, byte[]> failed = new ConcurrentHashMap<>();
     Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
     for (Map.Entry<String, byte[]> each : entries.entrySet()) {
       permits.acquire();
-      var unused = restore(each.getKey(), each.getValue()).whenComplete((done, problem) -> {
-        if (problem != null) {
-          failed.put(each.getKey(), each.getValue());
-          RegistryLog.LOG.debugf(problem, "entry of '%s' not restored", each.getKey());
-        }
-        permits.release();
-      });
+      var unused = restore(each.getKey(), each.getValue(), repairing)
+          .whenComplete((done, problem) -> {
+            if (problem != null) {
+              failed.put(each.getKey(), each.getValue());
+              RegistryLog.LOG.debugf(problem, "entry of '%s' not restored", each.getKey());
+            }
+            permits.release();
+          });
     }
     permits.acquire(MAX_IN_FLIGHT);
     return failed;
   }
 
-  private CompletionStage<Void> restore(String key, byte[] entry) {
+  private CompletionStage<Void> restore(String key, byte[] entry, boolean repairing) {
     try {
-      return restore(key, repairing ? null : map.get(key), entry);
+      return restore(key, repairing ? null : map.get(key), entry, repairing);
     } catch (RuntimeException unreachable) {
       return CompletableFuture.failedStage(unreachable);
     }
   }
 
-  private CompletionStage<Void> restore(String key, byte @Nullable [] present, byte[] entry) {
+  private CompletionStage<Void> restore(
+      String key, byte @Nullable [] present, byte[] entry, boolean repairing) {
+    byte[] newest = entry;
     if (present != null && !EntryCodec.isNewer(entry, present)) {
-      if (repairing) {
-        return replace(key, present, present);
-      }
       if (RegistryKey.isState(key)
           && EntryCodec.discardedBy(present, key, entry).isPresent()) {
         discarded.put(key, entry);
       }
-      return CompletableFuture.completedStage(null);
+      if (!repairing) {
+        return CompletableFuture.completedStage(null);
+      }
+      newest = present;
     }
-    return replace(key, present, entry);
-  }
-
-  private CompletionStage<Void> replace(String key, byte @Nullable [] present, byte[] entry) {
-    return map.replace(key, present, entry)
+    return map.replace(key, present, newest)
         .thenCompose(other -> other
-            .map(newer -> restore(key, newer, entry))
+            .map(found -> restore(key, found, entry, repairing))
             .orElseGet(() -> CompletableFuture.completedStage(null)));
   }
 

@@ -45,6 +45,11 @@ public interface ReplicatedMap {
    */
   Set<String> writeBatch(Map<String, byte[]> entries);
 
+  /** If not, {@link #writeBatch} writes nothing. */
+  default boolean writesBatches() {
+    return true;
+  }
+
   /** As {@link #writeBatch}, for entries that the members need not pass to their stores. */
   default Set<String> writeStoredBatch(Map<String, byte[]> entries) {
     return writeBatch(entries);

@@ -16,13 +16,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
+import org.infinispan.commands.functional.ReadWriteManyEntriesCommand;
 import org.infinispan.context.Flag;
+import org.infinispan.context.InvocationContext;
 import org.infinispan.distribution.DistributionManager;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.interceptors.AsyncInterceptorChain;
+import org.infinispan.interceptors.DDAsyncInterceptor;
+import org.infinispan.interceptors.impl.EntryWrappingInterceptor;
+import org.infinispan.statetransfer.OutdatedTopologyException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Conditional and batched writes in a real data grid. */
 class CacheMapTest {
@@ -78,6 +88,37 @@ class CacheMapTest {
     assertThat(grids)
         .allSatisfy(grid -> assertThat(names)
             .allSatisfy(name -> assertThat(localCache(grid).get(name)).isEqualTo(next.get(name))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void a_batch_that_a_backup_owner_rejects_confirms_only_what_all_members_have(int rejecting) {
+    Map<String, byte[]> next = new HashMap<>();
+    IntStream.range(0, 50).forEach(number -> next.put("child-" + number, TestFrames.running(1)));
+    RejectingBackup backup = new RejectingBackup();
+    ComponentRegistry.componentOf(grids.get(rejecting).cache(), AsyncInterceptorChain.class)
+        .addInterceptorBefore(backup, EntryWrappingInterceptor.class);
+
+    Set<String> confirmed = TestGrid.map(grids.get(0).cache()).writeBatch(next);
+
+    assertThat(backup.rejected).isTrue();
+    assertThat(grids)
+        .allSatisfy(grid -> assertThat(confirmed).allMatch(localCache(grid)::containsKey));
+  }
+
+  /** Rejects the first batch, as a backup owner does that has installed a new topology before the sender. */
+  public static final class RejectingBackup extends DDAsyncInterceptor {
+    final AtomicBoolean rejected = new AtomicBoolean();
+
+    @Override
+    @SuppressWarnings("rawtypes") // as Infinispan declares it
+    public Object visitReadWriteManyEntriesCommand(
+        InvocationContext context, ReadWriteManyEntriesCommand batch) {
+      if (batch.isForwarded() && !rejected.getAndSet(true)) {
+        throw OutdatedTopologyException.RETRY_SAME_TOPOLOGY;
+      }
+      return invokeNext(context, batch);
+    }
   }
 
   @Test

@@ -8,7 +8,7 @@
  *       {@code DirectDelivery} save thread switches.
  *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code MergedWrites} and {@code DiscardedRequestRetrier}.
  *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code OutdatedWriteRetrier}, {@code DepartedListeners},
- *       {@code RemoteReader} and {@code InitialTransfer}.
+ *       {@code BatchFailures}, {@code RemoteReader} and {@code InitialTransfer}.
  *   <li>Infinispan's data container: {@code EvictingContainer}.
  * </ul>
  *

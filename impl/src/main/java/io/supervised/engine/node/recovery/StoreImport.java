@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,8 +65,9 @@ final class StoreImport {
     EntryRestorer restorer = new EntryRestorer(map);
     EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
-      if (isLarge()) {
-        compared.different().keySet().removeAll(map.writeStoredBatch(compared.absent()));
+      if (isLarge() && map.writesBatches()) {
+        complete(compared.absent(), map.writeStoredBatch(compared.absent()), restorer);
+        compared.different().keySet().removeAll(compared.absent().keySet());
       }
       restore(compared.different(), restorer);
     });
@@ -96,10 +96,10 @@ final class StoreImport {
     });
     List<SpillMap> unconfirmed = isLarge() && replicated ? adoptCommon(entries, map) : List.of();
     turns.comparison().end();
-    for (SpillMap segment : unconfirmed) {
-      EntryBatches.forEach(segment::forEachInFileOrder, batch -> repair(batch, map));
-    }
     EntryRestorer restorer = new EntryRestorer(map);
+    for (SpillMap segment : unconfirmed) {
+      EntryBatches.forEach(segment::forEachInFileOrder, batch -> repair(batch, map, restorer));
+    }
     EntryBatches.forEach(entries::forEachInFileOrder, batch -> {
       Comparison compared = compare(batch, map);
       if (isLarge() && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
@@ -110,15 +110,17 @@ final class StoreImport {
         compared = compare(batch, map);
       }
       if (hasTurn) {
-        compared.different().keySet().removeAll(writeInBulk(compared.absent(), map, direct));
+        compared
+            .different()
+            .keySet()
+            .removeAll(writeInBulk(compared.absent(), map, direct, restorer));
       }
       restore(compared.different(), restorer);
       batch.forEach(imported);
     });
     BooleanSupplier patient = isLarge() && !replicated ? patience() : () -> false;
     for (Map<String, byte[]> batch : direct.finish(patient)) {
-      EngineLog.LOG.importRepeated(node, batch.size());
-      repair(batch, map);
+      repair(batch, map, restorer);
     }
     return restorer.discarded();
   }
@@ -161,33 +163,41 @@ final class StoreImport {
             () -> map.view().members().size() < connectedNodes.getAsInt() || map.isTransferring());
   }
 
-  /** Returns the keys whose write is confirmed. */
+  /** Returns the keys of the entries that all owners have now. */
   private Set<String> writeInBulk(
-      Map<String, byte[]> entries, ReplicatedMap map, DirectImport direct)
+      Map<String, byte[]> entries, ReplicatedMap map, DirectImport direct, EntryRestorer restorer)
       throws InterruptedException {
     Map<String, byte[]> ordinary = new HashMap<>(entries);
     ordinary.keySet().removeIf(RegistryKey::isInternal);
     DirectImport.Outcome outcome = direct.send(ordinary);
     if (outcome == DirectImport.Outcome.UNCONFIRMED) {
       EngineLog.LOG.importRepeated(node, ordinary.size());
-      repair(ordinary, map);
+      repair(ordinary, map, restorer);
     }
-    Map<String, byte[]> rest = new HashMap<>(entries);
-    if (outcome != DirectImport.Outcome.NOT_SENT) {
-      rest.keySet().removeIf(ordinary::containsKey);
+    Set<String> sent = outcome == DirectImport.Outcome.NOT_SENT ? Set.of() : ordinary.keySet();
+    if (!map.writesBatches()) {
+      return sent;
     }
-    Set<String> written = new HashSet<>(map.writeBatch(rest));
-    if (outcome == DirectImport.Outcome.CONFIRMED) {
-      written.addAll(ordinary.keySet());
-    }
-    return written;
+    repair(without(entries, sent), map, restorer);
+    return entries.keySet();
   }
 
   /** Writes entries that only some members may have, even if this node is one of them. */
-  private void repair(Map<String, byte[]> entries, ReplicatedMap map) throws InterruptedException {
+  private void repair(Map<String, byte[]> entries, ReplicatedMap map, EntryRestorer restorer)
+      throws InterruptedException {
+    complete(entries, map.writeBatch(entries), restorer);
+  }
+
+  /** The entries that a batch has not confirmed may have reached this node, but not the others. */
+  private void complete(Map<String, byte[]> batch, Set<String> confirmed, EntryRestorer restorer)
+      throws InterruptedException {
+    retry(restorer.repair(without(batch, confirmed)), restorer);
+  }
+
+  private static Map<String, byte[]> without(Map<String, byte[]> entries, Set<String> keys) {
     Map<String, byte[]> rest = new HashMap<>(entries);
-    rest.keySet().removeAll(map.writeBatch(entries));
-    restore(rest, EntryRestorer.repairing(map));
+    rest.keySet().removeIf(keys::contains);
+    return rest;
   }
 
   private boolean isLarge() {
@@ -216,14 +226,19 @@ final class StoreImport {
 
   /** Writes entries one by one, except where the data grid has newer ones. */
   void restore(Map<String, byte[]> entries, EntryRestorer restorer) throws InterruptedException {
+    retry(restorer.restore(entries), restorer);
+  }
+
+  private void retry(Map<String, byte[]> failed, EntryRestorer restorer)
+      throws InterruptedException {
     long start = System.nanoTime();
-    Map<String, byte[]> missing = restorer.restore(entries);
+    Map<String, byte[]> missing = failed;
     while (!missing.isEmpty()) {
       if (System.nanoTime() - start > timeout.toNanos()) {
         throw EngineLog.LOG.notRestored(node, missing.size(), timeout);
       }
       Thread.sleep(RETRY_MILLIS);
-      missing = restorer.restore(missing);
+      missing = restorer.repair(missing);
     }
   }
 

@@ -37,12 +37,12 @@ record SegmentRepair(ReplicaContext context, LocalReplica local) {
 
   /** Returns whether all owners have the entries, or newer ones. */
   boolean write(Store.Entries entries) {
-    EntryRestorer repair = EntryRestorer.repairing(local.cache().map());
+    EntryRestorer restorer = new EntryRestorer(local.cache().map());
     AtomicBoolean complete = new AtomicBoolean(true);
     try {
       EntryBatches.forEach(
           entries::forEach,
-          batch -> complete.set(complete.get() && repair.restore(batch).isEmpty()));
+          batch -> complete.set(complete.get() && restorer.repair(batch).isEmpty()));
       return complete.get();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();

@@ -60,6 +60,7 @@ class PatchLinkageTest {
     for (String part : List.of(
         "conflict",
         "container",
+        "commands/functional",
         "commands/write",
         "interceptors",
         "notifications/cachelistener",

@@ -71,6 +71,12 @@ class DirectImportTest {
   /** Runs just before the third node adopts its entries. */
   private volatile Runnable beforeThirdAdopts = () -> {};
 
+  /** Whether batches fail after the writer has applied them to its own replica. */
+  private volatile boolean batchesFail;
+
+  /** How many writes of single entries fail in that way. */
+  private final AtomicInteger failingWrites = new AtomicInteger();
+
   private final SpillFile spill;
 
   DirectImportTest(@TempDir Path directory) {
@@ -121,6 +127,35 @@ class DirectImportTest {
   }
 
   @Test
+  void a_failed_batch_that_only_the_sender_has_applied_reaches_the_others() throws Exception {
+    importAll(Map.of(second, Map.of(), third, Map.of()));
+    batchesFail = true;
+
+    sender.importFrom(stored);
+
+    assertThat(nodes.values()).allSatisfy(node -> assertThat(node.replica).hasSameSizeAs(stored));
+  }
+
+  @Test
+  void a_failed_batch_of_rows_reaches_all_replicas() throws Exception {
+    batchesFail = true;
+
+    sender.newImport().fromDatabase(loaded(stored), sender);
+
+    assertThat(nodes.values()).allSatisfy(node -> assertThat(node.replica).hasSameSizeAs(stored));
+  }
+
+  @Test
+  void a_failed_write_of_one_entry_reaches_all_replicas() throws Exception {
+    failingWrites.set(1);
+
+    sender.importFrom(Map.of("cart-1", stored.get("cart-1")));
+
+    assertThat(nodes.values())
+        .allSatisfy(node -> assertThat(node.replica).containsOnlyKeys("cart-1"));
+  }
+
+  @Test
   void entries_that_all_nodes_have_stored_are_not_sent() throws Exception {
     Map<String, byte[]> newer = new HashMap<>(stored);
     newer.put("cart-7", EntryCodec.of(TestEntries.passivated(2, PendingWork.NEVER)));
@@ -157,6 +192,12 @@ class DirectImportTest {
     for (FutureTask<?> task : imports) {
       task.get(SOON.toSeconds(), TimeUnit.SECONDS);
     }
+  }
+
+  private LoadedEntries loaded(Map<String, byte[]> entries) {
+    LoadedEntries loaded = new LoadedEntries(spill, key -> 0);
+    entries.forEach(loaded::add);
+    return loaded;
   }
 
   private static final class Crash extends RuntimeException {
@@ -228,10 +269,11 @@ class DirectImportTest {
     }
 
     Map<String, byte[]> importFrom(Map<String, byte[]> entries) throws InterruptedException {
-      LoadedEntries loaded = new LoadedEntries(spill, key -> 0);
-      entries.forEach(loaded::add);
-      return new StoreImport(id.toString(), SOON, turns, nodes::size)
-          .fromDirectory(loaded, this, true, (key, entry) -> {});
+      return newImport().fromDirectory(loaded(entries), this, true, (key, entry) -> {});
+    }
+
+    StoreImport newImport() {
+      return new StoreImport(id.toString(), SOON, turns, nodes::size);
     }
 
     private boolean send(UUID to, byte[] frame) {
@@ -274,9 +316,13 @@ class DirectImportTest {
 
     @Override
     public Set<String> writeBatch(Map<String, byte[]> entries) {
+      return write(entries, batchesFail) ? entries.keySet() : Set.of();
+    }
+
+    private boolean write(Map<String, byte[]> entries, boolean fails) {
       gridWrites.addAndGet(entries.size());
-      nodes.values().forEach(node -> entries.forEach(node::keepNewer));
-      return entries.keySet();
+      (fails ? List.of(this) : nodes.values()).forEach(node -> entries.forEach(node::keepNewer));
+      return !fails;
     }
 
     @Override
@@ -292,8 +338,12 @@ class DirectImportTest {
     @Override
     public CompletionStage<Optional<byte[]>> replace(
         String key, byte @Nullable [] expected, byte[] next) {
-      var unused = writeBatch(Map.of(key, next));
-      return CompletableFuture.completedStage(Optional.empty());
+      if (expected == null && replica.containsKey(key)) {
+        return CompletableFuture.completedStage(Optional.of(replica.get(key)));
+      }
+      return write(Map.of(key, next), failingWrites.getAndDecrement() > 0)
+          ? CompletableFuture.completedStage(Optional.empty())
+          : CompletableFuture.failedStage(new IllegalStateException("a member did not reply"));
     }
 
     @Override

@@ -163,10 +163,7 @@ class StoreImportTest {
         .map(CompletableFuture::join)
         .toList();
     await().atMost(SOON).until(() -> TestNodes.areBalanced(started));
-    await()
-        .atMost(SOON)
-        .untilAsserted(() -> assertThat(started)
-            .allSatisfy(node -> assertThat(node.countPassivatedChildren()).isEqualTo(children)));
+    started.forEach(node -> assertThat(node.countPassivatedChildren()).isEqualTo(children));
     started.forEach(FaultInjection::crash);
   }
 
