@@ -2,6 +2,8 @@ package io.supervised;
 
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,6 +137,65 @@ public interface Child<T> {
    * @throws SerializationException if the message cannot be serialized
    */
   void send(Object message);
+
+  /**
+   * Waits, without a thread, until a committed value satisfies a condition. The value is read as described at {@link #watch}, so a value that
+   * is replaced or deleted before it is read is not tested. Wait for a condition that stays true.
+   *
+   * <pre>{@code
+   * CompletionStage<Status> done = orders.child(42).await(Order::status, Status::isFinal, Duration.ofMinutes(5));
+   * }</pre>
+   *
+   * <p>The stage fails with a {@link java.util.concurrent.TimeoutException} after the timeout, with whatever the condition throws, or with an
+   * exception that ends a {@link #watch}, such as {@link NoSuchChildException} if the child is deleted. Cancelling it ends the wait.
+   *
+   * @param <R> the result type
+   * @param read calls one {@link ReadOnly} method of the child
+   * @param condition runs on a supervisor thread of this node, for the present value and then for each new one; it is never serialized
+   * @param timeout positive, and capped at 100 years
+   * @return a stage that completes with the first value that satisfies the condition
+   * @throws IllegalArgumentException if the timeout is not positive, or as {@link #watch}
+   * @throws OverloadedException if this node has 100,000 waits and subscriptions
+   * @throws NotExecutedException if this node is not running, or the cluster has not reached format level 4
+   */
+  default <R extends @Nullable Object> CompletionStage<R> await(
+      Call<? super T, R, ?> read, Predicate<? super R> condition, Duration timeout) {
+    throw new UnsupportedOperationException("await");
+  }
+
+  /**
+   * Publishes the result of a {@link ReadOnly} method: first the present one, and then a new one whenever a commit has changed it.
+   *
+   * <pre>{@code
+   * Flow.Publisher<Status> updates = orders.child(42).watch(Order::status);
+   * }</pre>
+   *
+   * <ul>
+   *   <li>The method runs in the child's turn, with the arguments and the call context that this method has captured. Its result must depend only
+   *       on them and on the kept state. The first read of a subscription is an ordinary call, which can create an entity.
+   *   <li>A subscriber gets only committed values, in the order of their commits, and no value that equals the previous one. Values are not
+   *       queued: a subscriber that is slow or has no demand skips to the latest one.
+   *   <li>A subscription continues across failover, moves, passivation and outages. It holds no thread, and prevents neither passivation nor
+   *       expiry. Each subscription reads the value once for each change that it sees.
+   *   <li>A subscription never completes normally. It ends when it is cancelled, or with {@code onError}.
+   * </ul>
+   *
+   * <p>{@code onError} receives a {@link NoSuchChildException} if the child does not exist or is deleted, even if its name is used again; an
+   * {@link OverloadedException} if this node has 100,000 waits and subscriptions; a {@link NotExecutedException} if this node stops; a
+   * {@link NullPointerException} if the result is null; an {@link IllegalArgumentException} unless the child has {@link Durability#EACH_CALL} and
+   * neither a {@link Run} method nor a {@link Concurrent} method that writes; or an exception of the method or of {@link #call} that is not
+   * temporary. The subscriber runs on supervisor threads, and may block.
+   *
+   * @param <R> the result type
+   * @param read calls one {@link ReadOnly} method of the child
+   * @return a publisher for any number of independent subscribers
+   * @throws IllegalArgumentException if the lambda does not return the result of one {@link ReadOnly} method, or that method is asynchronous
+   * @throws SerializationException if an argument cannot be serialized
+   * @throws NotExecutedException if this node is not running, or the cluster has not reached format level 4
+   */
+  default <R> Flow.Publisher<R> watch(Call<? super T, R, ?> read) {
+    throw new UnsupportedOperationException("watch");
+  }
 
   /**
    * Returns a proxy whose methods call the child, like an injected bean. Methods that return a

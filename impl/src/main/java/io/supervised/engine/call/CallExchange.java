@@ -52,6 +52,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private final IncomingCalls incoming;
   private final OutgoingCalls outgoing;
   private final DeadlockDetector deadlocks;
+  private final Watches watches;
   private final CallRouter router;
   private final LeaveNotice leaveNotice;
   private final AtomicBoolean warned = new AtomicBoolean();
@@ -104,6 +105,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             .sendThrough(new MessageTransport(local, outgoing, options.deadline(), callbacks)));
     this.deadlocks =
         new DeadlockDetector(cluster, chains, sessions, incoming, outgoing, outcomes, clock);
+    this.watches = new Watches(cluster, local, outgoing, sessions, scheduler, callbacks);
     this.router = new CallRouter(
         cluster,
         local,
@@ -112,6 +114,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         outcomes,
         outgoing,
         deadlocks,
+        watches,
         callbacks);
   }
 
@@ -149,6 +152,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   public CallRouter router() {
     return router;
+  }
+
+  public Watches watches() {
+    return watches;
   }
 
   /** Ends expired and deadlocked calls, and returns whether others are in flight. */
@@ -256,6 +263,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       historyReceiver.receive(from, history.complete(), history.replyRequested(), history.events());
     } else if (frame instanceof Beacon beacon) {
       onBeacon(session, beacon);
+    } else {
+      watches.receive(from, frame);
     }
   }
 
@@ -322,6 +331,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   /** Ends all calls of this node. */
   @Override
   public void close() {
+    watches.close();
     outgoing.close();
   }
 

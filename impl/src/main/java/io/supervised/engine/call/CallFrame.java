@@ -84,6 +84,20 @@ sealed interface CallFrame {
    */
   record Past(boolean complete, boolean replyRequested, List<String> events) implements CallFrame {}
 
+  /**
+   * Asks the holder of a child for one {@link Notice}, and replaces the previous request of that watch.
+   *
+   * @param known the notice is due once the child's version does not begin with this; empty to withdraw the request
+   */
+  record Interest(long watch, String child, String known) implements CallFrame {}
+
+  /**
+   * Answers an {@link Interest}.
+   *
+   * @param changed false if the node cannot answer for the child now, so that the watcher must ask again
+   */
+  record Notice(long watch, boolean changed) implements CallFrame {}
+
   /** A slice of a frame; must not be modified. */
   @SuppressWarnings("ArrayRecordComponent") // frames are never compared
   record Bytes(byte[] array, int offset, int length) {

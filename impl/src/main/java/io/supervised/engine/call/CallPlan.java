@@ -41,6 +41,11 @@ record CallPlan(
         type, BeanMethods.MESSAGE, null, false, true, true, false, KeyParameters.NONE);
   }
 
+  /** The plan of a read for a watch, which compares successive results and so needs copies. */
+  CallPlan copying() {
+    return new CallPlan(type, key, deadline, oneWay, returnsStage, receives, false, keyParameter);
+  }
+
   /**
    * The plan of a method.
    *

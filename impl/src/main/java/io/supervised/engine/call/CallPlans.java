@@ -1,5 +1,7 @@
 package io.supervised.engine.call;
 
+import io.supervised.ReadOnly;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.child.bean.EntityType;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -26,6 +28,10 @@ final class CallPlans {
   CallPlan of(Class<?> type, Method method) {
     return plans.computeIfAbsent(
         new Key(type, method), key -> CallPlan.of(type, beanOf(type), method));
+  }
+
+  boolean isReadOnly(Class<?> type, Method method) {
+    return Declarations.of(beanOf(type), method).onMethod(ReadOnly.class).isPresent();
   }
 
   /** Warns once for each method, since an application may pass null on purpose. */

@@ -2,9 +2,11 @@ package io.supervised.engine.call;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.engine.base.stub.AsyncTypes;
+import io.supervised.engine.base.stub.RecordedQuery;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
+import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.core.NodeId;
@@ -38,6 +40,7 @@ public final class CallRouter {
   private final CallOutcomes outcomes;
   private final OutgoingCalls outgoing;
   private final DeadlockDetector deadlocks;
+  private final Watches watches;
   private final Executor callbacks;
   private final CallPlans plans;
   private final CallerCounts counts;
@@ -53,6 +56,7 @@ public final class CallRouter {
       CallOutcomes outcomes,
       OutgoingCalls outgoing,
       DeadlockDetector deadlocks,
+      Watches watches,
       Executor callbacks) {
     this.cluster = cluster;
     this.local = local;
@@ -61,6 +65,7 @@ public final class CallRouter {
     this.outcomes = outcomes;
     this.outgoing = outgoing;
     this.deadlocks = deadlocks;
+    this.watches = watches;
     this.callbacks = callbacks;
     this.counts = new CallerCounts();
     this.key = null;
@@ -77,6 +82,7 @@ public final class CallRouter {
     this.outcomes = base.outcomes;
     this.outgoing = base.outgoing;
     this.deadlocks = base.deadlocks;
+    this.watches = base.watches;
     this.callbacks = base.callbacks;
     this.counts = base.counts;
     this.key = key;
@@ -130,7 +136,8 @@ public final class CallRouter {
 
   /** Returns a router that runs completion callbacks on another executor. */
   public CallRouter completingOn(Executor executor) {
-    return new CallRouter(cluster, local, plans, deadline, outcomes, outgoing, deadlocks, executor);
+    return new CallRouter(
+        cluster, local, plans, deadline, outcomes, outgoing, deadlocks, watches, executor);
   }
 
   /**
@@ -388,10 +395,7 @@ public final class CallRouter {
       throw CallLog.LOG.quorumLost(child);
     }
     local.chains().awaitOutputGate();
-    List<String> context = local.propagation().capture(child, false);
-    if (existingOnly) {
-      context = Stream.concat(context.stream(), EXISTING_ONLY.stream()).toList();
-    }
+    List<String> context = withCreation(local.propagation().capture(child, false), !existingOnly);
     boolean isLocal = identity == null && local.children().find(child) != null;
     return new PendingCall(
         child,
@@ -404,6 +408,39 @@ public final class CallRouter {
         chain,
         identity == null ? context : identity.addTo(context),
         thread);
+  }
+
+  private static List<String> withCreation(List<String> context, boolean mayCreate) {
+    return mayCreate
+        ? context
+        : Stream.concat(context.stream(), EXISTING_ONLY.stream()).toList();
+  }
+
+  /** Captures a read-only call and the context of this thread, so that a watch can repeat the call. */
+  WatchedMethod watch(String child, Class<?> type, RecordedQuery query, @Nullable Duration within) {
+    Method method = query.call().method();
+    CallPlan plan = plans.of(type, method).copying();
+    if (query.ignoresResult() || plan.returnsStage() || !plans.isReadOnly(type, method)) {
+      throw WatchLog.LOG.notWatchable(method.getName());
+    } else if (!local.children().host().orElseThrow().rollout().allows(Watches.LEVEL)) {
+      throw WatchLog.LOG.beforeUpgrade(child);
+    }
+    local.chains().awaitOutputGate();
+    CallArguments arguments = CallArguments.encoded(local.codec(), query.call().args());
+    List<String> context = local.propagation().capture(child, false);
+    return new WatchedMethod(
+        watches,
+        child,
+        version -> new PendingCall(
+            child,
+            plan,
+            arguments,
+            local.clock().getAsLong(),
+            CallOptions.nanos(timeoutOf(plan, within)),
+            List.of(),
+            new CallIdentity.Watched(version)
+                .addTo(withCreation(context, version.isEmpty() && !existingOnly)),
+            null));
   }
 
   private Duration timeoutOf(CallPlan plan, @Nullable Duration within) {

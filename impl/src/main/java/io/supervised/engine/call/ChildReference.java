@@ -9,6 +9,7 @@ import io.supervised.engine.base.stub.Recorder;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.SerializedChild.Form;
+import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.Receivers;
@@ -20,6 +21,8 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,6 +200,29 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     }
     CallRouter router = router(null);
     router.cast(name, type(), receivers(router).find(message), new Object[] {message}, within);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // R is the called method's result
+  public <R extends @Nullable Object> CompletionStage<R> await(
+      Call<? super T, R, ?> read, Predicate<? super R> condition, Duration timeout) {
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw WatchLog.LOG.notPositive("timeout", timeout);
+    }
+    return (CompletionStage<R>) watched(read)
+        .await(
+            (Predicate<@Nullable Object>) Objects.requireNonNull(condition, "condition"), timeout);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // R is the called method's result
+  public <R> Flow.Publisher<R> watch(Call<? super T, R, ?> read) {
+    return (Flow.Publisher<R>) watched(read);
+  }
+
+  private WatchedMethod watched(Call<? super T, ?, ?> read) {
+    RecordedQuery query = unchecked(() -> Recorder.recordQuery(type, read));
+    return router(query.call().method()).watch(name, type(), query, within);
   }
 
   private Receivers receivers(CallRouter router) {

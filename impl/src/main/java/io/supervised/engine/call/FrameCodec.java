@@ -6,8 +6,10 @@ import io.supervised.engine.call.CallFrame.Abandoned;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.call.CallFrame.Deadlocked;
+import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.call.CallFrame.Leaving;
 import io.supervised.engine.call.CallFrame.LeavingNoted;
+import io.supervised.engine.call.CallFrame.Notice;
 import io.supervised.engine.call.CallFrame.Past;
 import io.supervised.engine.call.CallFrame.Probe;
 import io.supervised.engine.call.CallFrame.Refused;
@@ -50,6 +52,8 @@ final class FrameCodec {
   // Kind 66 was in use at format level 2, and is never assigned again.
   private static final int REQUEST_WITH_CONTEXT = 67;
   private static final int HISTORY = 68;
+  private static final int INTEREST = 69;
+  private static final int NOTICE = 70;
 
   private FrameCodec() {}
 
@@ -135,6 +139,17 @@ final class FrameCodec {
       out.writeBoolean(history.complete());
       out.writeBoolean(history.replyRequested());
       write(out, history.events());
+    } else if (frame instanceof Interest interest) {
+      out.writeByte(INTEREST);
+      write(out, CallId.NONE);
+      out.writeLong(interest.watch());
+      out.writeText(interest.child());
+      out.writeText(interest.known());
+    } else if (frame instanceof Notice notice) {
+      out.writeByte(NOTICE);
+      write(out, CallId.NONE);
+      out.writeLong(notice.watch());
+      out.writeBoolean(notice.changed());
     }
   }
 
@@ -197,6 +212,14 @@ final class FrameCodec {
       case HISTORY -> {
         call(in);
         yield new Past(in.readBoolean(), in.readBoolean(), texts(in));
+      }
+      case INTEREST -> {
+        call(in);
+        yield new Interest(in.readLong(), in.readText(), in.readText());
+      }
+      case NOTICE -> {
+        call(in);
+        yield new Notice(in.readLong(), in.readBoolean());
       }
       default -> unknown(kind, in);
     };

@@ -104,6 +104,13 @@ final class IncomingCall implements Delivery {
     return request.mayCreate().getAsBoolean();
   }
 
+  /** Only the first read of a watch is a use. */
+  @Override
+  public boolean countsAsUse() {
+    return !(identity() instanceof CallIdentity.Watched watched)
+        || watched.version().isEmpty();
+  }
+
   @Override
   public boolean isConcurrent() {
     return request.concurrent();

@@ -3,6 +3,8 @@ package io.supervised.engine.call;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The children that run on this node. */
@@ -31,5 +33,13 @@ public interface LocalChildren {
   /** Whether no node has a current replica of the segment of a child or a registrar. */
   default boolean lacksReplica(String name) {
     return false;
+  }
+
+  /**
+   * The {@linkplain io.supervised.engine.child.StateVersions version} of a child's state, without activating the child. Does not block. Empty if
+   * this node cannot answer for the name now.
+   */
+  default CompletionStage<Optional<String>> versionOf(String name) {
+    return CompletableFuture.completedStage(Optional.empty());
   }
 }

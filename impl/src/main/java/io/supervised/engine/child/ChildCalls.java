@@ -162,7 +162,7 @@ final class ChildCalls {
 
   private boolean needsStore(Delivery call) {
     if (call.identity() != null) {
-      return true;
+      return !(call.identity() instanceof CallIdentity.Watched);
     }
     return child.bean().state().filter(StateRules::replicatesEachCall).isPresent()
         && call.method()
@@ -181,13 +181,18 @@ final class ChildCalls {
     }
     LogContext before = log.enter();
     try {
-      CallIdentity identity = call.identity();
-      call.perform(
-          identity == null ? instance : instrument(new DeduplicatingInstance(child, identity)));
+      call.perform(asSeenBy(call.identity(), instance));
     } finally {
       LogContext.leave(before);
       running.end(runningCall);
     }
+  }
+
+  private Instance asSeenBy(@Nullable CallIdentity identity, Instance instance) {
+    if (identity instanceof CallIdentity.Watched watched) {
+      return new WatchedInstance(child, instance, watched.version());
+    }
+    return identity == null ? instance : instrument(new DeduplicatingInstance(child, identity));
   }
 
   /** Applies the {@link StageDeadline} to the result that a method has just returned on this thread. */

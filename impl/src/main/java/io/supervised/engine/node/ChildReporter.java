@@ -102,6 +102,12 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   public void opened(int segment, Token token) {
     openSince.put(segment, node.clock.get().mono());
     node.opening.opened(segment, token);
+    node.calls.watches().onOpened(child -> node.names.segmentOf(child) == segment);
+  }
+
+  @Override
+  public void written(String child) {
+    node.calls.watches().onWritten(child);
   }
 
   @Override

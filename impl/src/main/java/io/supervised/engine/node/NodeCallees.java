@@ -9,6 +9,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param services wraps a registrar, to answer further calls under its name
  */
 record NodeCallees(
-    String node, ChildHost children, SegmentHost segments, UnaryOperator<Callee> services)
+    String node,
+    ChildHost children,
+    SegmentHost segments,
+    UnaryOperator<Callee> services,
+    VersionReader versions)
     implements LocalChildren {
 
   @Override
@@ -66,5 +71,10 @@ record NodeCallees(
   @Override
   public Optional<ChildHost> host() {
     return Optional.of(children);
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> versionOf(String name) {
+    return versions.versionOf(name);
   }
 }

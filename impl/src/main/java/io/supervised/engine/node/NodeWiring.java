@@ -9,6 +9,7 @@ import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.Watches;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
@@ -246,13 +247,17 @@ public final class NodeWiring {
     // calls, which read the protocol's state as soon as their channel is open
     loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
     this.callTimer = new TaskTimer(prefix + "calls");
-    this.calls = connections.cluster().openFrames("", channel -> exchange(channel));
+    TaskTimer watchThread = new TaskTimer(prefix + "watch");
+    VersionReader versions = new VersionReader(this, watchThread);
+    this.calls = connections.cluster().openFrames("", channel -> exchange(channel, versions));
+    callTimer.every(Watches.INTERVAL, calls.watches()::check);
     this.historySync = configuration.admin().isEnabled()
         ? Optional.of(
             new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
         : Optional.empty(); // no event history is kept
     lifecycle.onStop(Stage.CALLS, calls::close);
     lifecycle.onStop(Stage.CALLS, callTimer::close);
+    lifecycle.onStop(Stage.CALLS, watchThread::close);
     this.broadcaster = connections
         .cluster()
         .openFrames(
@@ -469,7 +474,7 @@ public final class NodeWiring {
         (child, wanted) -> onDemand.legacy().identify(child, wanted));
   }
 
-  private CallExchange exchange(FrameChannel channel) {
+  private CallExchange exchange(FrameChannel channel, VersionReader versions) {
     return new CallExchange(
         configuration.calls(),
         new RoutingTable(
@@ -481,7 +486,7 @@ public final class NodeWiring {
             this::givenUp,
             this::startFailure,
             connections.network()::certificateOf),
-        new NodeCallees(name, host, segments, registrar -> services.apply(registrar)),
+        new NodeCallees(name, host, segments, registrar -> services.apply(registrar), versions),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         host.chains(),
         specifications.codec(),

@@ -45,6 +45,9 @@ public interface SegmentEvents {
    */
   void moved(MoveEvent event, Instant begun, boolean requested);
 
+  /** The entry or the state of a child has been written. */
+  default void written(String child) {}
+
   /**
    * A child has changed its state without having seen this one, which a host that started late has supplied. Called on
    * any thread.

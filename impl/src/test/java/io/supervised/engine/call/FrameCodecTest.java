@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.engine.call.CallFrame.Deadlocked;
+import io.supervised.engine.call.CallFrame.Interest;
+import io.supervised.engine.call.CallFrame.Notice;
 import io.supervised.engine.call.CallFrame.Past;
 import io.supervised.engine.call.CallFrame.Probe;
 import io.supervised.engine.call.CallFrame.Refused;
@@ -62,6 +64,8 @@ class FrameCodecTest {
     for (CallFrame frame : List.of(
         new Probe(HERE, 7, List.of("left", "right"), CALL),
         new Deadlocked(CALL, "left -> left"),
+        new Interest(5, "order/1", "version"),
+        new Notice(5, true),
         new Past(false, true, List.of("it rained")))) {
       byte[] bytes = frame(frame);
       assertThat(decoded(bytes).frame()).isEqualTo(frame);

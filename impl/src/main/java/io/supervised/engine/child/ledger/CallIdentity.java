@@ -5,10 +5,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a child recognize a repeated call. A request carries it as the first name and value of its context. */
+/** Makes it safe to repeat a call. A request carries it as the first name and value of its context. */
 public sealed interface CallIdentity {
   String KEY = "\0key";
   String MESSAGE = "\0message";
+  String WATCH = "\0watch";
 
   /** The digest of an idempotency key. */
   record Keyed(UUID digest) implements CallIdentity {
@@ -30,6 +31,18 @@ public sealed interface CallIdentity {
     }
   }
 
+  /**
+   * A read for a watch, which has no effect.
+   *
+   * @param version the one that the previous read has returned; empty for the first
+   */
+  record Watched(String version) implements CallIdentity {
+    @Override
+    public List<String> header() {
+      return List.of(WATCH, version);
+    }
+  }
+
   List<String> header();
 
   default List<String> addTo(List<String> context) {
@@ -37,7 +50,10 @@ public sealed interface CallIdentity {
   }
 
   static boolean isIn(List<String> context) {
-    return context.size() >= 2 && (context.get(0).equals(KEY) || context.get(0).equals(MESSAGE));
+    return context.size() >= 2
+        && (context.get(0).equals(KEY)
+            || context.get(0).equals(MESSAGE)
+            || context.get(0).equals(WATCH));
   }
 
   static List<String> removeFrom(List<String> context) {
@@ -47,6 +63,8 @@ public sealed interface CallIdentity {
   static @Nullable CallIdentity from(List<String> context) {
     if (!isIn(context)) {
       return null;
+    } else if (context.get(0).equals(WATCH)) {
+      return new Watched(context.get(1));
     }
     String[] parts = context.get(1).split(" ", -1);
     UUID id = UUID.fromString(parts[0]);

@@ -1,6 +1,7 @@
 package io.supervised.engine.child.state;
 
 import io.supervised.engine.codec.Snapshot;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -8,6 +9,11 @@ import java.util.concurrent.CompletionStage;
 public interface StateWriter {
   /** Reads the state that the previous activation saved; called before any write. May block and throw. */
   Snapshot open();
+
+  /** The operation that started the child, which distinguishes it from other children of its name. */
+  default UUID startId() {
+    return new UUID(0, 0);
+  }
 
   /** Whether {@link #open} has found a record that this child has written, even an empty one, as opposed to an earlier child of its name. */
   default boolean hasOwnRecord() {

@@ -11,6 +11,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ final class ReplicatingStateWriter implements StateWriter {
   /** Notes the entry from which the activation reads its record. */
   void found(ChildEntry saved) {
     ownRecord = saved.desired().startId().equals(activation.startId());
+  }
+
+  @Override
+  public UUID startId() {
+    return activation.startId();
   }
 
   @Override

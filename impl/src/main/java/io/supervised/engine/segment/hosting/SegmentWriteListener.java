@@ -14,13 +14,17 @@ record SegmentWriteListener(SegmentHost host) implements WriteListener {
     int number = host.reader().segmentOfKey(key);
     if (RegistryKey.isState(key)) { // a caller waits for it
       host.onHostedDirectly(number, segment -> {
-        segment.states().pendingWrites().written(name(key), version, before, after);
+        String child = name(key);
+        segment.states().pendingWrites().written(child, version, before, after);
+        host.events().written(child);
         segment.closing.releaseIfWritten();
       });
     } else {
       host.onHosted(number, segment -> {
-        segment.supervisor().written(name(key), version, before, after);
-        segment.storage().writes.done(name(key), version);
+        String child = name(key);
+        segment.supervisor().written(child, version, before, after);
+        segment.storage().writes.done(child, version);
+        host.events().written(child);
         segment.closing.releaseIfWritten();
       });
     }

@@ -1,0 +1,112 @@
+package io.supervised.engine.call;
+
+import io.supervised.engine.call.CallFrame.Interest;
+import io.supervised.engine.call.CallFrame.Notice;
+import io.supervised.engine.child.StateVersions;
+import io.supervised.engine.core.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/** Holds the interests of all nodes in this node's children, and answers each one once, when its version is outdated. Thread-safe. */
+final class WatchedChildren {
+
+  /** Removes the interests of a node that has failed, or has turned to another holder. */
+  private static final long EXPIRY_NANOS = 3 * Watch.RENEWAL_NANOS;
+
+  private final ChildLocations cluster;
+  private final LocalCallContext local;
+  private final Executor executor;
+  private final BiConsumer<NodeId, Notice> sender;
+  private final Map<String, Map<Watcher, Known>> interests = new ConcurrentHashMap<>();
+
+  private record Watcher(NodeId node, long watch) {}
+
+  private record Known(String version, long renewed) {}
+
+  WatchedChildren(
+      ChildLocations cluster,
+      LocalCallContext local,
+      Executor executor,
+      BiConsumer<NodeId, Notice> sender) {
+    this.cluster = cluster;
+    this.local = local;
+    this.executor = executor;
+    this.sender = sender;
+  }
+
+  /** A renewal needs no comparison, because every write since the first request has caused one. */
+  void onInterest(NodeId from, Interest interest) {
+    Watcher watcher = new Watcher(from, interest.watch());
+    if (interest.known().isEmpty()) {
+      remove(interest.child(), watcher, any -> true);
+      return;
+    }
+    Known known = new Known(interest.known(), local.clock().getAsLong());
+    Known before;
+    synchronized (this) {
+      before =
+          interests.computeIfAbsent(interest.child(), none -> new HashMap<>()).put(watcher, known);
+    }
+    if (before == null || !before.version().equals(known.version())) {
+      executor.execute(() -> compare(interest.child(), Map.of(watcher, known)));
+    }
+  }
+
+  /** Called after each write of a child's state or entry. Does not block, and allocates nothing unless the child is watched. */
+  void onWritten(String child) {
+    if (!interests.isEmpty() && interests.containsKey(child)) {
+      executor.execute(() -> compare(child, interestsIn(child)));
+    }
+  }
+
+  /** Compares the versions of children that another holder may have written. Does not block. */
+  void compareAll(Predicate<String> children) {
+    if (!interests.isEmpty()) {
+      executor.execute(() -> interests.keySet().stream().filter(children).forEach(this::onWritten));
+    }
+  }
+
+  private synchronized Map<Watcher, Known> interestsIn(String child) {
+    return new HashMap<>(interests.getOrDefault(child, Map.of()));
+  }
+
+  private void compare(String child, Map<Watcher, Known> watchers) {
+    var unused = local.children().versionOf(child).thenAccept(found -> {
+      // A read makes the watcher learn the location of a child that has moved.
+      Optional<String> version =
+          found.or(() -> cluster.remoteLocation(child).map(any -> StateVersions.NONE));
+      watchers.forEach((watcher, known) -> {
+        if (version.filter(present -> present.startsWith(known.version())).isEmpty()
+            && remove(child, watcher, latest -> latest.version().equals(known.version()))) {
+          sender.accept(watcher.node(), new Notice(watcher.watch(), version.isPresent()));
+        }
+      });
+    });
+  }
+
+  private synchronized boolean remove(String child, Watcher watcher, Predicate<Known> condition) {
+    Map<Watcher, Known> watchers = interests.getOrDefault(child, Map.of());
+    Known known = watchers.get(watcher);
+    if (known == null || !condition.test(known)) {
+      return false;
+    }
+    watchers.remove(watcher);
+    if (watchers.isEmpty()) {
+      interests.remove(child);
+    }
+    return true;
+  }
+
+  synchronized void expire() {
+    long now = local.clock().getAsLong();
+    interests.values().removeIf(watchers -> {
+      watchers.values().removeIf(known -> now - known.renewed() > EXPIRY_NANOS);
+      return watchers.isEmpty();
+    });
+  }
+}

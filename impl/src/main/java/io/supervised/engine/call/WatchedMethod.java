@@ -1,0 +1,85 @@
+package io.supervised.engine.call;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.child.WatchLog;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read-only call whose result can be awaited or subscribed to.
+ *
+ * @param reads as for a {@link Watch}
+ */
+record WatchedMethod(Watches node, String child, Function<String, PendingCall> reads)
+    implements Flow.Publisher<Object> {
+
+  @Override
+  public void subscribe(Flow.Subscriber<? super Object> subscriber) {
+    Watch watch = new Watch(
+        node,
+        child,
+        reads,
+        CallOptions.MAX_DURATION,
+        new Publishing(requireNonNull(subscriber, "subscriber")));
+    subscriber.onSubscribe(watch);
+    try {
+      watch.start();
+    } catch (RuntimeException refused) {
+      watch.fail(refused);
+    }
+  }
+
+  CompletableFuture<@Nullable Object> await(
+      Predicate<@Nullable Object> condition, Duration timeout) {
+    CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+    Watch watch = new Watch(node, child, reads, timeout, new Awaiting(condition, result));
+    watch.request(Long.MAX_VALUE);
+    watch.start();
+    var unused = result.whenComplete((value, failure) -> watch.cancel());
+    return result;
+  }
+
+  private record Publishing(Flow.Subscriber<? super Object> subscriber) implements Watch.Observer {
+
+    @Override
+    public void onValue(Watch watch, @Nullable Object value) {
+      if (value == null) {
+        watch.fail(WatchLog.LOG.nullValue(watch.child()));
+      } else {
+        subscriber.onNext(value);
+      }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      subscriber.onError(failure);
+    }
+  }
+
+  private record Awaiting(
+      Predicate<@Nullable Object> condition, CompletableFuture<@Nullable Object> result)
+      implements Watch.Observer {
+
+    @Override
+    public void onValue(Watch watch, @Nullable Object value) {
+      try {
+        if (condition.test(value)) {
+          watch.cancel(); // first, because a dependent action may block
+          result.complete(value);
+        }
+      } catch (RuntimeException | Error failed) {
+        watch.fail(failed);
+      }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      result.completeExceptionally(failure);
+    }
+  }
+}

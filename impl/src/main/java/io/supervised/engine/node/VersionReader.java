@@ -1,0 +1,49 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.child.StateVersions;
+import io.supervised.engine.child.WatchLog;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.hosting.HeldChild;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Finds the versions of this node's children for their watchers.
+ *
+ * @param thread reads the states of passivated children one at a time, because a failover brings thousands of requests at once
+ */
+record VersionReader(NodeWiring parts, TaskTimer thread) {
+
+  /** As {@link io.supervised.engine.call.LocalChildren#versionOf}. */
+  CompletionStage<Optional<String>> versionOf(String child) {
+    Optional<String> active = parts.host.find(child).map(StateVersions::of);
+    if (active.isPresent()) {
+      return CompletableFuture.completedStage(active);
+    }
+    CompletableFuture<Optional<String>> stored = new CompletableFuture<>();
+    thread.after(0, () -> stored.complete(read(child)));
+    return stored;
+  }
+
+  private Optional<String> read(String child) {
+    try {
+      return HeldChild.find(parts.segments, parts.names.segmentOf(child), child)
+          .map(held -> held.entry()
+              .filter(ChildEntry::isPassivated)
+              .map(entry -> ofPassivated(held, entry))
+              .orElse(StateVersions.NONE));
+    } catch (RuntimeException unavailable) {
+      WatchLog.LOG.debugf(unavailable, "the watchers of '%s' ask again", child);
+      return Optional.empty();
+    }
+  }
+
+  private static String ofPassivated(HeldChild held, ChildEntry entry) {
+    UUID startId = entry.desired().startId();
+    return StateVersions.of(
+        startId, held.readState(entry).map(state -> state.stateOf(startId)).orElse(Snapshot.NONE));
+  }
+}

@@ -1,0 +1,269 @@
+package io.supervised.junit;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.Child;
+import io.supervised.Concurrent;
+import io.supervised.Entities;
+import io.supervised.Keep;
+import io.supervised.NoSuchChildException;
+import io.supervised.OverloadedException;
+import io.supervised.ReadOnly;
+import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
+import jakarta.annotation.PostConstruct;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code await} and {@code watch}. */
+@Tag("nodes")
+@Tag("proves:waiting")
+@SupervisedCluster(
+    nodes = 1,
+    discovery = false,
+    beans = {WatchTest.Counter.class, WatchTest.Scratch.class},
+    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+class WatchTest {
+
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final AtomicInteger ACTIVATIONS = new AtomicInteger();
+
+  @SupervisedEntity(expireAfter = "1d")
+  static class Counter {
+    @Keep
+    private int count;
+
+    @PostConstruct
+    void activated() {
+      ACTIVATIONS.incrementAndGet();
+    }
+
+    int add(int amount) {
+      return count += amount;
+    }
+
+    CompletionStage<Void> addAndFailLater(int amount) {
+      count += amount;
+      return CompletableFuture.runAsync(
+          () -> {
+            throw new IllegalStateException("undone");
+          },
+          task -> new Thread(task).start());
+    }
+
+    @ReadOnly
+    @Concurrent
+    int count() {
+      return count;
+    }
+
+    @ReadOnly
+    int share(int total) {
+      return total / count;
+    }
+
+    @ReadOnly
+    String nothing() {
+      return null;
+    }
+  }
+
+  @Supervised(onDemand = true, names = "scratch")
+  static class Scratch {
+    @Keep
+    private int count;
+
+    @ReadOnly
+    int count() {
+      return count;
+    }
+  }
+
+  /** Records the values and the failure of a subscription. */
+  private static final class Signals implements Flow.Subscriber<Object> {
+    private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+    private Flow.Subscription subscription;
+
+    static Signals of(Flow.Publisher<?> publisher, long demand) {
+      Signals signals = new Signals();
+      publisher.subscribe(signals);
+      if (demand != 0) {
+        signals.subscription.request(demand);
+      }
+      return signals;
+    }
+
+    Object next() throws InterruptedException {
+      return received.poll(1, MINUTES);
+    }
+
+    void endsWith(String id) throws InterruptedException {
+      assertThat((Throwable) next()).hasMessageContaining(id);
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription given) {
+      subscription = given;
+    }
+
+    @Override
+    public void onNext(Object value) {
+      received.add(value);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      received.add(failure);
+    }
+
+    @Override
+    public void onComplete() {
+      received.add("completed");
+    }
+  }
+
+  private static Entities<Counter> counters(TestNode node) {
+    return node.supervisor().entities(Counter.class);
+  }
+
+  private static <R> R outcome(CompletionStage<R> stage) throws Exception {
+    return stage.toCompletableFuture().get(1, MINUTES);
+  }
+
+  @Test
+  void a_subscriber_gets_committed_values_and_skips_to_the_latest(TestCluster cluster)
+      throws Exception {
+    Entities<Counter> counters = counters(cluster.node(0));
+    Counter counter = counters.get("a");
+    Signals eager = Signals.of(counters.child("a").watch(Counter::count), Long.MAX_VALUE);
+    Signals slow = Signals.of(counters.child("a").watch(Counter::count), 1);
+    assertThat(List.of(eager.next(), slow.next())).containsOnly(0);
+    CompletionStage<Integer> reached =
+        counters.child("a").await(Counter::count, n -> n >= 20, MINUTE);
+
+    for (int count = 1; count <= 20; count++) {
+      counter.add(1);
+      assertThatThrownBy(() -> outcome(counter.addAndFailLater(1_000)))
+          .hasMessageContaining("undone");
+      assertThat(eager.next()).isEqualTo(count);
+    }
+    assertThat(outcome(reached)).isEqualTo(20);
+    slow.subscription.request(1);
+    assertThat(slow.next()).isEqualTo(20);
+
+    Signals later = Signals.of(counters.child("a").watch(Counter::count), 1);
+    assertThat(later.next()).isEqualTo(20);
+    counters.delete("a");
+    counter.add(20);
+    for (Signals each : List.of(eager, slow, later)) {
+      each.endsWith("SUPV07804");
+    }
+    counters
+        .child("a")
+        .await(Counter::count, n -> n < 0, MINUTE)
+        .toCompletableFuture()
+        .cancel(false);
+
+    checkFailures(counters.child("b"), cluster.node(0));
+    checkBound(counters.child("b"));
+  }
+
+  private static void checkFailures(Child<Counter> counter, TestNode node) throws Exception {
+    assertThatThrownBy(
+            () -> outcome(counter.await(Counter::count, n -> n > 0, Duration.ofMillis(1))))
+        .hasCauseInstanceOf(TimeoutException.class)
+        .hasMessageContaining("SUPV07805");
+    assertThatThrownBy(() -> outcome(counter.await(c -> c.share(1), n -> true, MINUTE)))
+        .hasCauseInstanceOf(ArithmeticException.class);
+    assertThatThrownBy(() -> outcome(counter.await(Counter::nothing, String::isEmpty, MINUTE)))
+        .hasCauseInstanceOf(NullPointerException.class);
+    assertThat(outcome(counter.await(Counter::nothing, text -> text == null, MINUTE)))
+        .isNull();
+    assertThatThrownBy(() -> counter.watch(c -> c.add(1))).hasMessageContaining("SUPV07800");
+    assertThatThrownBy(() -> counter.await(Counter::count, n -> true, Duration.ZERO))
+        .hasMessageContaining("SUPV07807");
+    Signals.of(counter.watch(Counter::count), -1).endsWith("SUPV07807");
+    Signals.of(counter.watch(Counter::nothing), 1).endsWith("SUPV07808");
+    Signals.of(node.supervisor().child(Scratch.class, "scratch").watch(Scratch::count), 1)
+        .endsWith("SUPV07801");
+  }
+
+  /** Also shows that the waits so far have released their places. */
+  private static void checkBound(Child<Counter> counter) throws Exception {
+    Flow.Publisher<Integer> counts = counter.watch(Counter::count);
+    List<Signals> idle =
+        IntStream.range(0, 100_000).mapToObj(n -> Signals.of(counts, 0)).toList();
+    Signals.of(counts, 1).endsWith("SUPV07803");
+    assertThatThrownBy(() -> counter.await(Counter::count, n -> true, MINUTE))
+        .isInstanceOf(OverloadedException.class);
+
+    idle.subList(0, 99_999).forEach(each -> each.subscription.cancel());
+    assertThat(outcome(counter.await(Counter::count, n -> true, MINUTE))).isZero();
+    idle.get(99_999).subscription.request(1);
+    assertThat(idle.get(99_999).next()).isEqualTo(0);
+  }
+
+  @Test
+  void waits_survive_passivation_moves_and_failover_without_activating_an_entity(
+      TestCluster cluster) throws Exception {
+    TestNode caller = cluster.node(0);
+    TestNode victim = cluster.start();
+    cluster.settle();
+    Entities<Counter> counters = counters(caller);
+    List<Signals> watches = new ArrayList<>();
+    for (int id = 0; id < 20; id++) {
+      watches.add(Signals.of(counters.child(id).watch(Counter::count), Long.MAX_VALUE));
+      assertThat(watches.get(id).next()).isEqualTo(0);
+    }
+    caller.supervisor().move(counters.child(0).name(), victim.name());
+    caller.supervisor().move(counters.child(0).name(), caller.name());
+    for (int id = 0; id < 20; id++) {
+      counters(victim).get(id).add(1);
+      assertThat(watches.get(id).next()).isEqualTo(1);
+    }
+    CompletionStage<Integer> done = counters.child(1).await(Counter::count, n -> n == 2, HOUR);
+    assertThat(outcome(counters.child(1).await(Counter::count, n -> true, MINUTE)))
+        .isOne();
+
+    cluster.elapse(HOUR);
+    assertThat(caller.supervisor().countChildren()).isZero();
+    int activations = ACTIVATIONS.get();
+    victim.kill();
+    for (int id = 10; id < 20; id++) {
+      assertThat(counters.delete(id)).isTrue();
+    }
+    for (int id = 10; id < 20; id++) {
+      assertThat(watches.get(id).next()).isInstanceOf(NoSuchChildException.class);
+    }
+    assertThat(ACTIVATIONS).as("all watches have reached the new holder").hasValue(activations);
+
+    for (int id = 0; id < 10; id++) {
+      counters.get(id).add(1);
+      assertThat(watches.get(id).next()).isEqualTo(2);
+    }
+    assertThat(outcome(done)).isEqualTo(2);
+    cluster.elapse(Duration.ofDays(2));
+    for (int id = 0; id < 10; id++) {
+      watches.get(id).endsWith("SUPV07804");
+    }
+
+    Signals open = Signals.of(counters.child("last").watch(Counter::count), 2);
+    assertThat(open.next()).isEqualTo(0);
+    caller.stop();
+    open.endsWith("SUPV07806");
+  }
+}
