@@ -171,4 +171,14 @@ public interface Entities<T> {
 
   /** {@return the number of entities} The cost grows with the number of children in the cluster. */
   long count();
+
+  /**
+   * Returns a query of all entities, to be restricted by their {@link Indexed} fields.
+   *
+   * @return the query, which has not run yet
+   * @throws IllegalStateException if this node lacks the bean
+   */
+  default EntityQuery query() {
+    throw new UnsupportedOperationException("query");
+  }
 }

@@ -1,46 +1,38 @@
 package hello.queries;
 
-import io.supervised.ChildContext;
-import io.supervised.DeliveryPolicy;
+import io.supervised.Indexed;
 import io.supervised.Keep;
-import io.supervised.ReadOnly;
-import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
-import jakarta.inject.Inject;
-import java.sql.SQLException;
-import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 @SupervisedEntity
-@DeliveryPolicy(maxAttempts = Integer.MAX_VALUE) // outlasts an outage of the database
 public class Ticket {
 
-  public record WriteRow() {}
-
-  @Inject
-  ChildContext self;
-
-  @Inject
-  TicketTable table;
+  public enum Priority {
+    LOW,
+    NORMAL,
+    URGENT
+  }
 
   @Keep
+  @Indexed
   private String assignee;
 
   @Keep
-  private long version;
+  @Indexed
+  private Priority priority = Priority.NORMAL;
 
-  public void assign(String user) {
-    assignee = user;
-    version++;
-    self.remind("row", Duration.ZERO, new WriteRow()); // replaces a write that is still pending
+  @Keep
+  @Indexed
+  private Set<String> labels = new HashSet<>();
+
+  public void assign(String user, Priority priority) {
+    this.assignee = user;
+    this.priority = priority;
   }
 
-  @Receive
-  void write(WriteRow due) throws SQLException {
-    table.write(self.id(), assignee, version);
-  }
-
-  @ReadOnly
-  public String assignee() {
-    return assignee;
+  public void label(String label) {
+    labels.add(label);
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.engine;
 
 import io.supervised.Child;
 import io.supervised.Entities;
+import io.supervised.EntityQuery;
 import io.supervised.IdPage;
 import io.supervised.Supervisor;
 import io.supervised.engine.call.BlockingGuard;
@@ -9,9 +10,13 @@ import io.supervised.engine.call.CallLog;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.SupervisorLocator;
 import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.EntityReader;
 import io.supervised.engine.node.Node;
+import io.supervised.engine.node.query.Query;
+import io.supervised.engine.node.query.QuerySource;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.directory.BeanChildren;
 import io.supervised.engine.segment.directory.SupervisorScope;
@@ -97,6 +102,15 @@ record ScopedEntities<T>(
   public long count() {
     slot.checkQuery("count");
     return read(BeanChildren::count);
+  }
+
+  @Override
+  public EntityQuery query() {
+    SupervisedBean bean = slot.beans.stream()
+        .filter(each -> each.entity().filter(entity::equals).isPresent())
+        .findAny()
+        .orElseThrow(() -> QueryLog.LOG.noBean(entity.name()));
+    return new Query(new QuerySource(bean, scope.prefix() + entity.prefix(), this::node, deadline));
   }
 
   private <R> R read(Function<BeanChildren, R> query) {

@@ -52,6 +52,12 @@ public record AnnotatedState(
     }
     if (rules.isPresent()) {
       checkConcurrency(objections);
+      if (!rules.get().replicatesEachCall()
+          && !rules.get().indexed().schema().fields().isEmpty()) {
+        objections.accept(
+            "has @Indexed fields, but its queries would miss calls with the durability "
+                + durability + "; remove that setting");
+      }
       if (config.lacksDurabilityForStrictStore(name) && !declaresDurability()) {
         DefinitionLog.LOG.durabilityNotChosen(type.getName(), name);
       }

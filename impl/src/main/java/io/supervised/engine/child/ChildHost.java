@@ -351,7 +351,7 @@ public final class ChildHost {
     return clock;
   }
 
-  Codec stateCodec() {
+  public Codec stateCodec() {
     return stateCodec;
   }
 

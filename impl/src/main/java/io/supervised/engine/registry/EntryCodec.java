@@ -117,7 +117,7 @@ public final class EntryCodec {
   }
 
   /** As {@code read}, but returns {@link ChildEntry#unreadable} instead of an empty result. */
-  static ChildEntry readOrUnreadable(String key, byte[] frame) {
+  public static ChildEntry readOrUnreadable(String key, byte[] frame) {
     return read(key, frame).orElseGet(ChildEntry::unreadable);
   }
 

@@ -2,6 +2,7 @@ package io.supervised.engine.segment;
 
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
+import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RestoreMarker;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 @ByReference // arguments and results are never modified
 public interface Registrar {
 
-  /** The format level of {@link #find} and {@link #terminateAgain}. */
+  /** The format level of {@link #find}, {@link #select} and {@link #terminateAgain}. */
   int LOOKUP_LEVEL = 4;
 
   /** Starts children; the replies are in the same order as the commands. */
@@ -44,6 +45,9 @@ public interface Registrar {
    * name of its bean. The reply is a conflict, with the reason, if the child's entry cannot be read.
    */
   CompletionStage<Reply> find(String child);
+
+  /** Scans the entities whose names hash to this segment, and replies once all members have the states that it has read. */
+  CompletionStage<SegmentMatches> select(Selection selection);
 
   /**
    * Stops a child and starts it again. Only the current holder remembers the operation: if it is repeated at the next

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.child.Presence;
+import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -154,6 +155,13 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
             ? new Reply(Kind.CONFLICT, String.valueOf(failure.getMessage()))
             : Reply.of(Kind.UNSETTLED),
         () -> segment.mayDecide() ? findNow(child) : Reply.unsettled());
+  }
+
+  @Override
+  public CompletionStage<SegmentMatches> select(Selection selection) {
+    return segment.mayDecide()
+        ? segment.context().storage().select(selection)
+        : CompletableFuture.completedStage(SegmentMatches.UNSETTLED);
   }
 
   private CompletionStage<Reply> findNow(String child) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -53,6 +54,11 @@ public interface SegmentStorage {
   /** Reads the current entry of a name. Completes on the thread of the segments, and exceptionally if the replica may be stale. */
   default CompletionStage<Optional<ChildEntry>> lookUp(String name) {
     return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** As {@link Registrar#select}. */
+  default CompletionStage<SegmentMatches> select(Selection selection) {
+    return CompletableFuture.completedStage(SegmentMatches.UNSETTLED);
   }
 
   /** Whether passivated children are evicted at all. */

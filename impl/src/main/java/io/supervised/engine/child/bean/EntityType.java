@@ -123,11 +123,13 @@ public record EntityType(String name) {
 
   /** The id in a child name of this type; any other name is returned unchanged. */
   public String idOf(String child) {
-    if (!child.startsWith(prefix())) {
-      return child;
-    }
+    return child.startsWith(prefix()) ? idAfter(prefix(), child) : child;
+  }
+
+  /** The id in a child name that has a prefix. */
+  public static String idAfter(String prefix, String child) {
     StringBuilder id = new StringBuilder();
-    for (int at = prefix().length(); at < child.length(); at++) {
+    for (int at = prefix.length(); at < child.length(); at++) {
       boolean escaped = child.charAt(at) == ESCAPE && at + 1 < child.length();
       id.append(escaped ? (char) (child.charAt(++at) ^ FLIPPED_BITS) : child.charAt(at));
     }

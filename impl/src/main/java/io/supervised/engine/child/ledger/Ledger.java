@@ -59,6 +59,11 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
         ReceiptKind.SENDER, new ReceiptLog(ReceiptLog.Chain.NONE, forgotten, log.tail()));
   }
 
+  /** Whether the child of a record has committed its own termination. */
+  public static boolean isTerminating(Snapshot record) {
+    return withoutPage(record).terminating;
+  }
+
   /** Reads the record without its page. Empty if it is damaged, which its activation reports. */
   private static Ledger withoutPage(Snapshot record) {
     byte[] section = LedgerSection.of(record);

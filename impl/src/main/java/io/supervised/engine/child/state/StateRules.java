@@ -39,6 +39,7 @@ public final class StateRules {
   private final boolean checkpoints;
   private final StateEncoder plainEncoder;
   private final Optional<MigrationMethod> migration;
+  private final IndexedFields indexed;
   private final Set<String> reportedFields = ConcurrentHashMap.newKeySet();
 
   private StateRules(
@@ -56,6 +57,7 @@ public final class StateRules {
     this.durability = durability;
     this.interval = interval;
     this.version = version;
+    this.indexed = new IndexedFields(this);
   }
 
   /**
@@ -112,6 +114,7 @@ public final class StateRules {
           "is Stateful and has fields with @Keep: the two are mutually exclusive; remove one");
     }
     definitionErrors.addAll(StateCallbacks.definitionErrors(type, hasState(type)));
+    definitionErrors.addAll(IndexedFields.definitionErrors(type));
     definitionErrors.addAll(MigrationMethod.definitionErrors(type, hasState(type)));
     if (hasState(type)) {
       definitionErrors.addAll(formOf(type).schema().objections());
@@ -126,6 +129,10 @@ public final class StateRules {
 
   public boolean replicatesEachCall() {
     return durability == Durability.EACH_CALL;
+  }
+
+  public IndexedFields indexed() {
+    return indexed;
   }
 
   public StateCallbacks callbacks() {

@@ -77,6 +77,17 @@ public final class PendingStateWrites {
     return outcome;
   }
 
+  /** Completes with whether all writes that callers are waiting for now have succeeded. */
+  CompletionStage<Boolean> allAcknowledged() {
+    CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
+    for (List<Waiter> waiters : waiting.values()) {
+      for (Waiter waiter : waiters) {
+        all = all.thenCombine(waiter.outcome(), (safe, outcome) -> safe && outcome.isSafe());
+      }
+    }
+    return all;
+  }
+
   /** Called when a write has reached the members of the data grid. */
   public void written(String child, Version version, GridView before, GridView after) {
     replicated(child, version, context.mayAcknowledge(before, after), WriteOutcome.REPLICATED);

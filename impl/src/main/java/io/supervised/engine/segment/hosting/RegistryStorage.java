@@ -4,6 +4,7 @@ import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.WriteRule;
@@ -20,6 +21,7 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.ArrayList;
@@ -52,6 +54,7 @@ final class RegistryStorage implements SegmentStorage {
   private final PassivationListener passivation;
   final InFlightWrites writes = new InFlightWrites();
   final SegmentStates states;
+  private final EntityScan entities;
   private final List<Lookup> lookups = new ArrayList<>();
   private int reads;
   private boolean lookingUp;
@@ -64,6 +67,7 @@ final class RegistryStorage implements SegmentStorage {
     this.number = segment.number;
     this.host = segment.host;
     this.states = new SegmentStates(number, host);
+    this.entities = new EntityScan(number, host);
     this.passivation = host.listenerFor(segment);
   }
 
@@ -185,6 +189,22 @@ final class RegistryStorage implements SegmentStorage {
             host.failedScans().failed(number, Thrown.text(failure));
           }
           return failure == null;
+        });
+  }
+
+  /** The replica may already have a state that a failover would still discard, so the reply waits for the writes in flight. */
+  @Override
+  public CompletionStage<SegmentMatches> select(Selection selection) {
+    return offload(() -> current(() -> entities.select(selection)))
+        .thenCompose(matches -> states
+            .pendingWrites()
+            .allAcknowledged()
+            .thenApply(safe -> safe && mayWrite() ? matches : SegmentMatches.UNSETTLED))
+        .exceptionally(failure -> {
+          SegmentLog.LOG.debugf(failure, "segment %d not queried", number);
+          return failure.getCause() instanceof StateUnavailableException unreadable
+              ? SegmentMatches.unreadable(String.valueOf(unreadable.getMessage()))
+              : SegmentMatches.UNSETTLED;
         });
   }
 

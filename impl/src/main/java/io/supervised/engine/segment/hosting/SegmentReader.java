@@ -134,6 +134,13 @@ final class SegmentReader {
 
   /** Reads the passivated children of a segment, wherever they are kept, at least those of some beans. Blocks. */
   Map<String, ChildEntry> passivated(int segment, Collection<String> beans) {
+    Map<String, ChildEntry> entries = withPassivated(segment, beans);
+    entries.values().removeIf(entry -> !entry.isPassivated());
+    return entries;
+  }
+
+  /** The same, together with all other names of the segment. */
+  Map<String, ChildEntry> withPassivated(int segment, Collection<String> beans) {
     TombstoneHorizon horizon = horizon(segment);
     Map<String, ChildEntry> entries = new HashMap<>(
         archiveOf(segment).map(archive -> archive.entries(segment, beans)).orElse(Map.of()));
@@ -141,7 +148,6 @@ final class SegmentReader {
         .entrySet()
         .removeIf(row -> segmentOfKey(row.getKey()) != segment || horizon.hides(row.getValue()));
     entries.putAll(all(segment).entries());
-    entries.values().removeIf(entry -> !entry.isPassivated());
     return entries;
   }
 

@@ -1,0 +1,153 @@
+package io.supervised;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the entities of one type by their {@link Indexed} fields. An entity must satisfy all conditions. A query is immutable and
+ * thread-safe: each method returns a new one.
+ *
+ * <pre>{@code
+ * record Row(String id, String customer, Instant placed) {}
+ *
+ * QueryPage<Row> page = orders.query()
+ *     .equalTo("status", Status.OPEN)
+ *     .lessThan("placed", yesterday)
+ *     .orderByDescending("placed")
+ *     .page(Row.class, null, 50);
+ * }</pre>
+ *
+ * <p>A query activates no entity. It sees every call that was acknowledged before it began, and no value of a call that was rolled back or
+ * of an entity that is deleted or expired. An entity is found from its first committed call on. The result is not a snapshot of all entities:
+ * it may include some concurrent calls and omit others.
+ *
+ * <p>Values compare in the same way with every store. Text is case-sensitive and ordered as by {@link String#compareTo}, up to its first
+ * {@value #MAX_ORDERED_BYTES} bytes in UTF-8. Numbers compare by value, whatever their class and scale. Enums have the order of their
+ * declaration, and times with an offset or a zone compare by their instant. A {@code UUID}, {@code Period} or {@code ZoneId} is ordered by its
+ * text. Null is ordered first, and satisfies only {@code equalTo} and {@code in}.
+ *
+ * <p>Each method throws {@link IllegalArgumentException} at once if the field is not indexed or a value does not fit its type. {@link #page},
+ * {@link #ids} and {@link #count} block, and never return a partial result. They throw {@link NotExecutedException} if a part of the data is
+ * unreachable or unreadable, if an index is still being built, or if a node runs a release of Supervised without queries.
+ */
+public interface EntityQuery {
+
+  /** The maximum number of rows of a page, and of values for {@code in}. */
+  int MAX_SIZE = 1_000;
+
+  /** The length up to which a text is ordered. A longer text is not valid as a bound or a prefix. */
+  int MAX_ORDERED_BYTES = 500;
+
+  /**
+   * Requires that a field has a value.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param value the value, or null
+   * @return the restricted query
+   */
+  EntityQuery equalTo(String field, @Nullable Object value);
+
+  /**
+   * Requires that a field is greater than a value.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param value the exclusive lower bound
+   * @return the restricted query
+   */
+  EntityQuery greaterThan(String field, Object value);
+
+  /**
+   * Requires that a field is less than a value.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param value the exclusive upper bound
+   * @return the restricted query
+   */
+  EntityQuery lessThan(String field, Object value);
+
+  /**
+   * Requires that a field is within a range.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param from the inclusive lower bound
+   * @param to the inclusive upper bound
+   * @return the restricted query
+   */
+  EntityQuery between(String field, Object from, Object to);
+
+  /**
+   * Requires that a field has one of some values.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param values at most {@value #MAX_SIZE} values, which may include null; no entity matches if there is none
+   * @return the restricted query
+   */
+  EntityQuery in(String field, Collection<?> values);
+
+  /**
+   * As {@link #in(String, Collection)}.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param values the values
+   * @return the restricted query
+   */
+  default EntityQuery in(String field, @Nullable Object... values) {
+    return in(field, Arrays.asList(values));
+  }
+
+  /**
+   * Requires that a text begins with a prefix.
+   *
+   * @param field the name of an indexed {@code String} field
+   * @param prefix the prefix, in which no character has a special meaning
+   * @return the restricted query
+   */
+  EntityQuery startsWith(String field, String prefix);
+
+  /**
+   * Requires that a collection has an element.
+   *
+   * @param field the name of an indexed collection
+   * @param element the element, or null
+   * @return the restricted query
+   */
+  EntityQuery contains(String field, @Nullable Object element);
+
+  /**
+   * Orders the result by a field, and equal values by id. A query has at most one order. Without one, the result is ordered by id, as text.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @return the ordered query
+   */
+  EntityQuery orderBy(String field);
+
+  /**
+   * Orders the result in the exact reverse of {@link #orderBy}.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @return the ordered query
+   */
+  EntityQuery orderByDescending(String field);
+
+  /**
+   * Returns one page of the result. An entity that matches from the first page to the last, and whose place in the order does not change, is on
+   * exactly one page. A cursor is valid on every node and does not expire. It contains the id and the ordering value of the last row.
+   *
+   * @param <R> the type of a row
+   * @param row a record whose components are {@code String id} and indexed fields, with their names and types. A collection is declared as a
+   *     {@code List}, {@code Set} or {@code Collection}.
+   * @param cursor {@link QueryPage#next} of the previous page; null for the first page
+   * @param limit the maximum number of rows, 1 to {@value #MAX_SIZE}
+   * @return the page
+   * @throws IllegalArgumentException if the record does not fit, the limit is out of range, or the cursor is not one of this order
+   */
+  <R extends Record> QueryPage<R> page(Class<R> row, @Nullable String cursor, int limit);
+
+  /** {@return the ids in the order of the query, read one page at a time} The guarantees of {@link #page} apply. */
+  Stream<String> ids();
+
+  /** {@return the number of matching entities} The cost grows with that number. */
+  long count();
+}

@@ -1,0 +1,30 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.FIELD;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Makes a {@link Keep} field of a {@link SupervisedEntity} available to {@linkplain Entities#query queries}.
+ *
+ * <pre>
+ * &#64;SupervisedEntity
+ * public class Order {
+ *   &#64;Keep &#64;Indexed private Status status;
+ *   &#64;Keep &#64;Indexed private Set&lt;String&gt; tags = new HashSet&lt;&gt;();
+ * }</pre>
+ *
+ * <p>The field is a {@code String}, a primitive or its wrapper, a {@code BigInteger} or {@code BigDecimal}, an enum, a {@code UUID}, a value
+ * of {@code java.time}, or a collection of one of these. Any other type is a definition error, as are a {@link Secret} field, a field with the
+ * name {@code id}, and a durability other than {@link Durability#EACH_CALL}.
+ *
+ * <p>A release can add or remove this annotation for existing entities. Queries follow {@link FormerNames} and apply a {@link Migration}. If a
+ * stored state lacks the field, they use the value that the constructor without parameters assigns to it.
+ */
+@Documented
+@Retention(RUNTIME)
+@Target(FIELD)
+public @interface Indexed {}

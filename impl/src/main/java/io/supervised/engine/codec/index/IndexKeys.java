@@ -1,0 +1,134 @@
+package io.supervised.engine.codec.index;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.supervised.EntityQuery;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAccessor;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes values as keys whose bytes have the order of the values, so that neither a collation nor a numeric type of a database affects a result.
+ * A key is a string with one character for each byte. The encoding is a stored format.
+ */
+public final class IndexKeys {
+  public static final String NULL = "\0";
+
+  /** Begins the key of every other value. */
+  public static final String LOWEST = "\1";
+
+  /** Greater than every key. */
+  public static final String END = "\2";
+
+  /** A longer key is cut here and ends with a hash, which keeps equality exact. */
+  private static final int ORDERED_LENGTH = 1 + EntityQuery.MAX_ORDERED_BYTES;
+
+  private static final int HASH_BYTES = 16;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+  private IndexKeys() {}
+
+  /** Enums are given as their names. All integers and decimals share one encoding. */
+  public static String of(@Nullable Object value) {
+    if (value == null) {
+      return NULL;
+    }
+    String key = LOWEST + payload(value);
+    return isOrdered(key) ? key : key.substring(0, ORDERED_LENGTH) + hash(key, HASH_BYTES);
+  }
+
+  /** Whether a key compares exactly with all others. */
+  public static boolean isOrdered(String key) {
+    return key.length() <= ORDERED_LENGTH;
+  }
+
+  /** The first bytes of the SHA-256 of a text, in hexadecimal. */
+  public static String hash(String text, int bytes) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, bytes);
+    } catch (NoSuchAlgorithmException impossible) { // every JDK has it
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  private static String payload(Object value) {
+    if (value instanceof Double || value instanceof Float) {
+      long bits = Double.doubleToLongBits(((Number) value).doubleValue() + 0.0); // -0.0 becomes 0.0
+      return number(bits < 0 ? bits ^ Long.MAX_VALUE : bits);
+    } else if (value instanceof Number number) {
+      return decimal(new BigDecimal(number.toString()).stripTrailingZeros());
+    } else if (value instanceof Duration time) {
+      return number(time.getSeconds()) + number(time.getNano());
+    } else if (value instanceof Instant time) {
+      return number(time.getEpochSecond()) + number(time.getNano());
+    } else if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
+      return payload(Instant.from((TemporalAccessor) value));
+    } else if (value instanceof LocalDateTime time) {
+      return payload(time.toInstant(ZoneOffset.UTC));
+    } else if (value instanceof LocalDate date) {
+      return number(date.toEpochDay());
+    } else if (value instanceof LocalTime time) {
+      return number(time.toNanoOfDay());
+    } else if (value instanceof OffsetTime time) {
+      return number(
+          time.toLocalTime().toNanoOfDay() - time.getOffset().getTotalSeconds() * NANOS_PER_SECOND);
+    } else if (value instanceof YearMonth month) {
+      return payload(month.atDay(1));
+    } else if (value instanceof Year year) {
+      return number(year.getValue());
+    }
+    return text(value.toString());
+  }
+
+  private static String number(long value) {
+    return new String(
+        ByteBuffer.allocate(Long.BYTES).putLong(value ^ Long.MIN_VALUE).array(), ISO_8859_1);
+  }
+
+  /** The sign, the exponent and the digits. A negative number has the complement of the last two, and ends with a byte above all digits. */
+  private static String decimal(BigDecimal value) {
+    if (value.signum() == 0) {
+      return "0";
+    }
+    String magnitude =
+        number((long) value.precision() - value.scale()) + value.unscaledValue().abs();
+    if (value.signum() > 0) {
+      return "1" + magnitude;
+    }
+    StringBuilder complement = new StringBuilder("-");
+    magnitude.chars().forEach(each -> complement.append((char) (0xff - each)));
+    return complement.append((char) 0xff).toString();
+  }
+
+  /** Encodes each UTF-16 unit as UTF-8 does, which keeps the order of {@link String#compareTo} and unpaired surrogates. */
+  public static String text(String text) {
+    StringBuilder bytes = new StringBuilder(text.length());
+    for (int at = 0; at < text.length(); at++) {
+      char unit = text.charAt(at);
+      if (unit >= 0x800) {
+        bytes.append((char) (0xe0 | (unit >> 12))).append((char) (0x80 | ((unit >> 6) & 0x3f)));
+      } else if (unit >= 0x80) {
+        bytes.append((char) (0xc0 | (unit >> 6)));
+      }
+      bytes.append(unit < 0x80 ? unit : (char) (0x80 | (unit & 0x3f)));
+    }
+    return bytes.toString();
+  }
+}

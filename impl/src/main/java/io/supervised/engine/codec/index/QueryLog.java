@@ -1,0 +1,85 @@
+package io.supervised.engine.codec.index;
+
+import io.supervised.NotExecutedException;
+import io.supervised.StateUnavailableException;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+import org.jspecify.annotations.Nullable;
+
+/** Messages about queries of entities. {@code message-ranges.txt} lists the ids. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+public interface QueryLog extends BasicLogger {
+  QueryLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), QueryLog.class, "io.supervised.child");
+
+  @Message(
+      id = 7700,
+      value =
+          "Entity type '%s' has no indexed field '%s'. Use one of %s, or add @Indexed to the field")
+  IllegalArgumentException unknownField(String type, String field, List<String> choices);
+
+  @Message(
+      id = 7701,
+      value = "The indexed field '%s' cannot be compared with %s. Pass a value of the type %s")
+  IllegalArgumentException wrongValue(String field, String value, String type);
+
+  @Message(id = 7702, value = "%s does not apply to the indexed field '%s' of the type %s. Use %s")
+  IllegalArgumentException wrongOperation(
+      String operation, String field, String type, String choices);
+
+  @Message(id = 7703, value = "The %s of a query is %d. Make it at least %d and at most %d")
+  IllegalArgumentException outOfRange(String what, int value, int least, int most);
+
+  @Message(
+      id = 7704,
+      value =
+          "The cursor does not belong to a query with this order. Pass QueryPage.next() of the previous page, or null")
+  IllegalArgumentException invalidCursor();
+
+  @Message(id = 7705, value = "The component '%s' of the row %s does not fit. Declare it as %s")
+  IllegalArgumentException wrongComponent(String component, String row, String type);
+
+  @Message(id = 7706, value = "The query is already ordered by '%s'. Order it by one field only")
+  IllegalArgumentException alreadyOrdered(String field);
+
+  @Message(
+      id = 7707,
+      value =
+          "The bound or prefix for the indexed field '%s' is longer than %d bytes, beyond which values are not ordered. Shorten it")
+  IllegalArgumentException boundTooLong(String field, int limit);
+
+  @Message(
+      id = 7708,
+      value =
+          "Cannot create the row %s for entity '%s': %s. Make the record accept the values of all entities")
+  IllegalStateException rowRefused(String row, String id, String reason, @Cause Throwable cause);
+
+  @Message(
+      id = 7709,
+      value =
+          "Cannot query the entities '%s' while a node runs a release of Supervised without queries. Complete the upgrade")
+  NotExecutedException tooEarly(String prefix);
+
+  @Message(
+      id = 7710,
+      value =
+          "The query of the entities '%s' has not reached all of their data within %s. Repeat it when the cluster is stable")
+  NotExecutedException incomplete(String prefix, String deadline, @Cause @Nullable Throwable cause);
+
+  @Message(
+      id = 7711,
+      value =
+          "Cannot read the indexed fields of '%s': %s. Complete the deployment of the release, or repair or delete the entity")
+  StateUnavailableException unreadable(String child, String reason);
+
+  @Message(
+      id = 7712,
+      value =
+          "This node lacks the bean of entity type '%s', and cannot query it. Run the query on a node that has the bean")
+  IllegalStateException noBean(String type);
+}

@@ -1,0 +1,94 @@
+package io.supervised.engine.node.query;
+
+import io.supervised.engine.child.state.IndexedFields;
+import io.supervised.engine.codec.index.Match;
+import io.supervised.engine.codec.index.QueryLog;
+import io.supervised.engine.codec.mapping.DeclaredType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the record of a query's rows, and creates its instances. */
+final class RowType<R> {
+  private final Constructor<R> constructor;
+  private final List<Integer> columns = new ArrayList<>();
+  private final List<Function<Match, @Nullable Object>> components = new ArrayList<>();
+
+  RowType(Class<R> type, QuerySource source) {
+    if (!type.isRecord()) {
+      throw QueryLog.LOG.wrongComponent("id", type.getName(), "a String in a record");
+    }
+    for (RecordComponent component : type.getRecordComponents()) {
+      if (!component.getName().equals("id")) {
+        add(component, QueryField.named(component.getName(), source));
+      } else if (component.getType() == String.class) {
+        components.add(match -> match.position().id());
+      } else {
+        throw QueryLog.LOG.wrongComponent("id", type.getName(), "String");
+      }
+    }
+    try {
+      constructor = type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
+          .map(RecordComponent::getType)
+          .toArray(Class<?>[]::new));
+    } catch (NoSuchMethodException impossible) { // every record has its canonical constructor
+      throw new IllegalStateException(impossible);
+    }
+    constructor.setAccessible(true);
+  }
+
+  private void add(RecordComponent component, QueryField column) {
+    DeclaredType declared = DeclaredType.of(component.getDeclaringRecord())
+        .typeIn(component.getAccessor(), component.getGenericType());
+    boolean collection = column.field().collection();
+    if (collection != List.of(List.class, Set.class, Collection.class).contains(declared.raw())
+        || IndexedFields.valueClass(declared) != column.valueClass()) {
+      throw QueryLog.LOG.wrongComponent(
+          component.getName(),
+          component.getDeclaringRecord().getName(),
+          (collection ? "a List, Set or Collection of " : "")
+              + column.valueClass().getName());
+    }
+    columns.add(column.position());
+    components.add(match -> {
+      Object value = match.values().get(component.getName());
+      if (!(value instanceof List<?> stored)) {
+        return value == null ? null : column.fromStored(value);
+      }
+      List<?> elements = stored.stream()
+          .map(each -> each == null ? null : column.fromStored(each))
+          .toList();
+      return declared.raw() == Set.class ? new LinkedHashSet<>(elements) : elements;
+    });
+  }
+
+  /** The positions of the fields that a row has. */
+  List<Integer> columns() {
+    return columns;
+  }
+
+  R create(Match match) {
+    try {
+      return constructor.newInstance(
+          components.stream().map(component -> component.apply(match)).toArray());
+    } catch (ReflectiveOperationException | IllegalArgumentException refused) {
+      Throwable cause = Objects.requireNonNullElse(refused.getCause(), refused);
+      throw QueryLog.LOG.rowRefused(
+          constructor.getName(),
+          match.position().id(),
+          refused instanceof InvocationTargetException
+              ? "its constructor threw " + cause.getClass().getName()
+              : "a primitive component would be null, or an enum lacks a constant",
+          cause);
+    }
+  }
+}

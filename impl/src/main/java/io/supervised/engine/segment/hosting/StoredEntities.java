@@ -1,0 +1,81 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.codec.index.Match.Position;
+import io.supervised.engine.codec.index.QueryLog;
+import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.SupervisionHistory;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Decides from its entry and its stored state whether an entity exists, and reads its indexed values. Thread-safe. */
+public record StoredEntities(SegmentHost host) {
+
+  /** An entity with a committed state, which may have expired since it was read. */
+  public record Entity(String id, ChildEntry entry, boolean hasWork, IndexedValues values) {}
+
+  /**
+   * Returns the entity with a key; null if it is of another bean, is deleted, or has not committed a call.
+   *
+   * @throws io.supervised.StateUnavailableException if its values cannot be read
+   */
+  public @Nullable Entity read(
+      Selection selection, String key, ChildEntry entry, Optional<ChildEntry> state) {
+    String name = RegistryKey.name(key);
+    if (entry.isUnreadable() || state.filter(ChildEntry::isUnreadable).isPresent()) {
+      throw QueryLog.LOG.unreadable(name, "a newer release has written it");
+    }
+    String bean = entry.storedSpec().map(StoredSpec::bean).orElse("");
+    Snapshot record =
+        state.map(saved -> saved.stateOf(entry.desired().startId())).orElse(Snapshot.NONE);
+    if (!selection.beans().contains(bean) || record.isNone() || Ledger.isTerminating(record)) {
+      return null;
+    }
+    IndexedValues values = selection
+        .schema()
+        .read(record)
+        .orElseGet(() -> Optional.ofNullable(host.plan().beans().get(bean))
+            .flatMap(SupervisedBean::state)
+            .orElseThrow(
+                () -> QueryLog.LOG.unreadable(name, "the node that holds it lacks its bean"))
+            .indexed()
+            .decode(name, selection.schema(), record, host.children().stateCodec()));
+    return new Entity(
+        EntityType.idAfter(selection.prefix(), name),
+        entry,
+        !PendingWork.of(record).isNone(),
+        values);
+  }
+
+  /** The position of an entity in a result; null if it has none, or has expired. */
+  public @Nullable Position locate(Selection selection, Entity entity) {
+    Position position = selection.locate(entity.id(), entity.values());
+    return position == null || hasExpired(entity) ? null : position;
+  }
+
+  /** An entry that is not passivated can be overdue after a failover or a restart, until its activation has ended. */
+  private boolean hasExpired(Entity entity) {
+    ChildEntry entry = entity.entry();
+    if (entry.isPassivated()) {
+      return host.environment().hasExpired(entry);
+    }
+    long usedUntil = entry.history().usedUntil();
+    return usedUntil != SupervisionHistory.UNTRACKED
+        && !entity.hasWork()
+        && entry
+            .storedSpec()
+            .flatMap(host.environment()::bean)
+            .filter(bean -> bean.crons().isEmpty())
+            .flatMap(SupervisedBean::expiry)
+            .filter(limit -> host.environment().expiryClock() - usedUntil >= limit.toMillis())
+            .isPresent();
+  }
+}

@@ -1,0 +1,98 @@
+package io.supervised.engine.node.query;
+
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.ChildContext;
+import io.supervised.Durability;
+import io.supervised.EntityQuery;
+import io.supervised.SupervisedEntity;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.registry.store.FailurePolicy;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.testing.BackupCluster;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+
+/** Nodes with one entity type, {@code item}, whose class may differ between them. */
+final class QueryCluster implements AutoCloseable {
+  static final Duration EXPIRY = Duration.ofDays(30);
+  private static final int SEGMENTS = 8;
+
+  private final TestNodes nodes = new TestNodes("queries");
+  private final UnaryOperator<ClusterOptions> options;
+  private final int adminPort = TestPorts.draw();
+
+  QueryCluster(UnaryOperator<ClusterOptions> options) {
+    this.options = options;
+  }
+
+  static QueryCluster strict(DataSource database) {
+    return new QueryCluster(options ->
+        options.with(Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
+            .with(new FailurePolicy(true, TestTimeouts.SOON))));
+  }
+
+  <T> ClusterSupervisor start(String name, Class<T> type, Function<ChildContext, T> instances) {
+    EntityType entity = EntityType.of(type).orElseThrow();
+    OnDemand demand = new OnDemand(
+        entity.names(),
+        Optional.of(Duration.ofMillis(200)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.of(entity),
+        Optional.of(EXPIRY));
+    int version = type.getAnnotation(SupervisedEntity.class).stateVersion();
+    ClusterOptions usual = nodes.options();
+    return nodes.start(
+        nodes
+            .configuration()
+            .in(options.apply(new ClusterOptions(
+                usual.name(), usual.discovery(), SEGMENTS, false, usual.startTimeout())))
+            .with(new AdminOptions(adminPort, "127.0.0.1", Optional.of(BackupCluster.TOKEN), true))
+            .named(name),
+        new SupervisedBean(
+                entity.name(),
+                type,
+                1,
+                false,
+                false,
+                context -> InstanceFactory.of(() -> instances.apply(context)).create(context))
+            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
+            .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version)
+                .orElseThrow()));
+  }
+
+  static void awaitPassivation(ClusterSupervisor node) {
+    await().atMost(TestTimeouts.SOON).until(() -> node.countChildren() == 0);
+  }
+
+  /** Repeats a query while an index is being built. */
+  static List<String> idsOnceIndexed(EntityQuery query) {
+    return await()
+        .atMost(TestTimeouts.SOON)
+        .ignoreExceptionsMatching(
+            thrown -> String.valueOf(thrown.getMessage()).contains("SUPV0772"))
+        .until(() -> query.ids().toList(), ids -> true);
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+}
