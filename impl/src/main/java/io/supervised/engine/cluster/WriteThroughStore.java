@@ -78,12 +78,15 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   public CompletionStage<Void> write(int segment, MarshallableEntry<?, ?> entry) {
     Store target = store;
     Executor next = executor;
-    if (target == null || next == null) {
+    // Infinispan passes no value if this node has become the primary owner of a new key while
+    // the previous one executed the write. InheritedRowsListener covers that entry.
+    Object value = entry.getValue();
+    if (target == null || next == null || value == null) {
       return CompletableFuture.completedStage(null);
     }
 
     return target
-        .write(String.valueOf(entry.getKey()), frame(entry.getValue()))
+        .write(String.valueOf(entry.getKey()), frame(value))
         .thenRunAsync(() -> {}, next); // frees the store's thread for other writes
   }
 

@@ -1,5 +1,7 @@
 package io.supervised.engine.registry.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 
@@ -10,6 +12,10 @@ import io.supervised.engine.registry.RegistryKey;
  */
 @SuppressWarnings("ArrayRecordComponent") // entries are never modified, so their identity is enough
 record EntryChange(String key, byte[] entry, boolean removal) {
+
+  EntryChange {
+    requireNonNull(entry, key); // in the backlog, it would fail every batch
+  }
 
   static EntryChange write(String key, byte[] entry) {
     return new EntryChange(key, entry, false);

@@ -122,6 +122,13 @@ public interface StoreLog extends BasicLogger {
   String notSynchronized(StoreBackend backend, String reason);
 
   @Message(
+      id = 7600,
+      value =
+          "A task of the store on %s failed unexpectedly, and is repeated: %s. Unless the node is short of memory or threads, report this"
+              + " with the stack trace in its log")
+  String taskFailed(StoreBackend backend, String reason);
+
+  @Message(
       id = 1006,
       value =
           "The header of journal '%s' is damaged, so its entries cannot be attributed to a cluster. Restore the file from a backup,"

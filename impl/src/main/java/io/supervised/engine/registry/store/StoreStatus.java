@@ -21,6 +21,9 @@ final class StoreStatus {
   /** A repair may take less time than monitoring needs to see its problem. */
   private static final Duration REPAIR_LISTED = Duration.ofMinutes(5);
 
+  /** Unexpected failures that are closer together are one condition. */
+  private static final Duration UNEXPECTED_LISTED = Duration.ofMinutes(1);
+
   private record Fault(String message, Instant since) {}
 
   private final StoreBackend backend;
@@ -33,6 +36,8 @@ final class StoreStatus {
   private @Nullable Fault rollback;
   private Instant rollbackListedUntil = Instant.MIN;
   private int repairedRows;
+  private @Nullable Fault unexpected;
+  private Instant unexpectedListedUntil = Instant.MIN;
 
   StoreStatus(StoreBackend backend, boolean refuses, Clock clock) {
     this.backend = backend;
@@ -59,6 +64,16 @@ final class StoreStatus {
 
   synchronized void synchronizationDone() {
     unsynchronized = null;
+  }
+
+  /** A thread of the store has caught a failure that is not one of the backend's writes. */
+  synchronized void failedUnexpectedly(Throwable failure) {
+    Instant now = clock.instant();
+    if (!now.isBefore(unexpectedListedUntil)) {
+      unexpected = new Fault(StoreLog.LOG.taskFailed(backend, FailureText.of(failure)), now);
+      StoreLog.LOG.error(unexpected.message(), failure);
+    }
+    unexpectedListedUntil = now.plus(UNEXPECTED_LISTED);
   }
 
   synchronized void rolledBack() {
@@ -131,6 +146,9 @@ final class StoreStatus {
       list("store-rolled-back", Stream.ofNullable(rollback), Math.max(1, repairedRows), problems);
     }
     list("store-maintenance", Stream.ofNullable(unsynchronized), 1, problems);
+    if (clock.instant().isBefore(unexpectedListedUntil)) {
+      list("store-internal-error", Stream.ofNullable(unexpected), 1, problems);
+    }
     problems.addAll(backend.problems());
     return problems;
   }

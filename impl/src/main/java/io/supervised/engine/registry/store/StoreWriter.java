@@ -114,7 +114,9 @@ final class StoreWriter {
       try {
         task.run();
       } catch (RuntimeException | Error failure) { // or the executor would never run it again
-        StoreLog.LOG.debug("maintenance of the store failed", failure);
+        if (!maintenance.isShutdown()) { // close() interrupts the tasks
+          report(failure);
+        }
       }
     };
     var unused = maintenance.scheduleWithFixedDelay(
@@ -197,28 +199,58 @@ final class StoreWriter {
     }
   }
 
+  /** Throws nothing, since no other thread would write the backlog. */
   private void writeNextBatch() {
-    List<EntryChange> batch = List.of();
     try {
       TimeUnit.NANOSECONDS.sleep(retries.nanosUntilDue());
-      batch = backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
+      List<EntryChange> batch =
+          backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
       if (!batch.isEmpty() || !closing) {
         batchBegins();
-        written(batch, timedWrite(batch));
+        attempt(batch);
       }
     } catch (InterruptedException byClose) {
       retries.reset();
+    } catch (RuntimeException | Error unexpected) {
+      retries.failed();
+      batchBegins(); // the watchdog reports an outage unless a write succeeds in time
+      report(unexpected);
+    }
+  }
+
+  private void attempt(List<EntryChange> batch) throws InterruptedException {
+    Set<String> notReplaced;
+    try {
+      notReplaced = timedWrite(batch);
+    } catch (InterruptedException byClose) {
+      throw byClose;
     } catch (LockedRowsException locked) {
       batch.stream().filter(locked::isLocked).forEach(backlog::isolate);
       batchEnds();
+      return;
     } catch (Exception | Error failure) {
-      retries.failed();
-      if ((failing || retries.failures() > 1) && backend.rejectsSingleEntries()) {
-        batch.forEach(backlog::isolate);
-        batchEnds();
-      } else if (retries.isPersistent()) {
-        fail(FailureText.of(failure));
-      }
+      notWritten(batch, failure);
+      return;
+    }
+    written(batch, notReplaced);
+  }
+
+  private void notWritten(List<EntryChange> batch, Throwable failure) {
+    retries.failed();
+    boolean repeated = failing || retries.failures() > 1;
+    if (repeated && backend.rejectsSingleEntries() && !batch.isEmpty()) {
+      batch.forEach(backlog::isolate);
+      batchEnds();
+    } else if (retries.isPersistent()) {
+      fail(FailureText.of(failure));
+    }
+  }
+
+  private void report(Throwable unexpected) {
+    try {
+      status.failedUnexpectedly(unexpected);
+    } catch (RuntimeException | Error outOfMemory) {
+      // the thread must survive, and reports its next failure
     }
   }
 
