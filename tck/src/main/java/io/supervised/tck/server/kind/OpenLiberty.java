@@ -1,7 +1,6 @@
 package io.supervised.tck.server.kind;
 
 import io.supervised.tck.server.ApplicationServer;
-import io.supervised.tck.server.Check;
 import io.supervised.tck.server.Launch;
 import io.supervised.tck.server.Maven;
 import io.supervised.tck.server.NodePlan;
@@ -39,14 +38,6 @@ final class OpenLiberty implements ApplicationServer {
     return "`supervised-cdi-extension` as a dependency of the WAR; features `cdi-4.0` and"
         + " `mpConfig-3.1`. For all applications: the all-in-one jar in"
         + " `shared/config/lib/global`";
-  }
-
-  @Override
-  public Map<Check, String> limits() {
-    return Map.of(
-        Check.SHOP_SOCKET_USER,
-        "not supported: the session's principal is another object than the handshake's, so"
-            + " `callAs(Principal)` is refused (`SUPV07062`); pass the name and the roles instead");
   }
 
   @Override
