@@ -25,6 +25,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.registry.ChildEntry;
@@ -348,6 +349,45 @@ class ArchivedChildrenTest {
 
     a.close();
     countTo(2, lenient);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_member_that_continues_reads_the_table_again_when_it_returns(boolean withOneCopy) {
+    partitioned = withOneCopy;
+    List<ClusterSupervisor> all = List.of(start("a", true), start("b", true), start("c", false));
+
+    archiveWithoutTheLast(all);
+
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(all));
+    countTo(2, all.get(2));
+  }
+
+  @Test
+  void a_member_without_the_database_starts_no_child_when_it_returns() {
+    ClusterSupervisor without = start("c", storeless());
+    List<ClusterSupervisor> all = List.of(start("a", true), start("b", true), without);
+
+    archiveWithoutTheLast(all);
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(without.problems().all())
+            .anySatisfy(
+                problem -> assertThat(problem.message()).contains("SUPV07114", "SUPV07112")));
+    without.close();
+    countTo(2, all.get(0));
+  }
+
+  /** Creates and archives the children while a network partition has removed the last node from the cluster. */
+  private static void archiveWithoutTheLast(List<ClusterSupervisor> all) {
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(all));
+    List<ClusterSupervisor> majority = all.subList(0, 2);
+    NodePartition partition = new NodePartition(all.get(2).slot.current().orElseThrow());
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(majority));
+    countTo(1, majority.get(0));
+    archive(NAMES, majority.get(0), majority.get(1));
+    partition.heal();
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -46,9 +45,8 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
       List<Member> others = otherMembers(loop.state());
       proof.afterJoin(configuration.cluster().startTimeout(), others);
       if (!StoreComparison.usesDatabase(loop.state().self())) {
-        proof.requireNoSoleCopy(others.stream()
-            .filter(member -> member.labels().contains(SegmentMaintenance.ARCHIVE_LABEL))
-            .toList());
+        proof.requireNoSoleCopy(
+            others.stream().filter(RegistryStartup::archives).toList());
       }
     } catch (InterruptedException stop) {
       throw interrupted();

@@ -15,7 +15,7 @@ public final class NodeFaults {
 
   /** Simulates a pulled cable: no traffic passes, but the sockets stay open, so the others cannot prove that the node is dead. */
   public static void silence(Node node) {
-    node.parts.connections.network().silence();
+    node.parts.connections.network().silence(true);
     node.parts.connections.cluster().simulateCrash();
   }
 

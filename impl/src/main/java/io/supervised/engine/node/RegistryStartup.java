@@ -1,17 +1,27 @@
 package io.supervised.engine.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.StartupException;
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.node.recovery.RejoinGuard;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
+import io.supervised.engine.node.recovery.TableReload;
+import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.hosting.SegmentMaintenance;
+import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the registry after the node is admitted, so that a refused node never changes it. A node with a store
@@ -22,10 +32,13 @@ final class RegistryStartup {
   /** A host that starts late may have stored later rounds than this node. The wall clock exceeds those, unless it was set back. */
   private static final long ROUNDS_OF_LATE_HOSTS = 10_000;
 
+  private static final Duration REJOIN_CHECK_INTERVAL = Duration.ofSeconds(2);
+
   private final NodeWiring parts;
   private final ClusterEvents events;
   private final StartProgress progress;
   private Optional<RestartMarks> marks = Optional.empty();
+  private volatile @Nullable ReplicatedMap map;
 
   RegistryStartup(NodeWiring parts, ClusterEvents events, StartProgress progress) {
     this.progress = progress;
@@ -60,7 +73,29 @@ final class RegistryStartup {
         cluster::segmentOfKey,
         cluster::reaches,
         parts.segments::recovered);
-    parts.registry.guardWith(cluster.trackReplicas(context));
+    ReplicaGuard replicas = cluster.trackReplicas(context);
+    boolean readsArchive = archives(parts.loop.state().self());
+    parts.registry.guardWith(readsArchive ? replicas : guardRejoins(replicas, options.store()));
+  }
+
+  static boolean archives(Member member) {
+    return member.labels().contains(SegmentMaintenance.ARCHIVE_LABEL);
+  }
+
+  private RejoinGuard guardRejoins(ReplicaGuard replicas, Optional<Store> store) {
+    Store table = store.filter(Store::isShared).orElse(null);
+    RejoinGuard guard = new RejoinGuard(
+        replicas,
+        parts.loop::state,
+        RegistryStartup::archives,
+        table == null
+            ? parts.connections.proof()::requireNoSoleCopy
+            : archiving -> new TableReload(table, requireNonNull(map, "not open"), replicas).run(),
+        task ->
+            DaemonThreads.create(task, "supervised-" + parts.name + "-rejoin").start());
+    parts.lifecycle.everyBlocking(REJOIN_CHECK_INTERVAL, guard::review);
+    parts.lifecycle.reportsOne(guard::problem);
+    return guard;
   }
 
   private void restore(Store store) throws InterruptedException {
@@ -112,6 +147,7 @@ final class RegistryStartup {
     try {
       ReplicatedMap data =
           cluster.startData(events, parts.lifecycle.timer, parts.threads.senders());
+      map = data;
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;

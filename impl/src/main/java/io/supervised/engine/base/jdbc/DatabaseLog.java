@@ -102,4 +102,22 @@ public interface DatabaseLog extends BasicLogger {
           "This node is refused, because its database has the only copy of passivated children, and node '%s' has no"
               + " supervised.store.data-source and would start them empty. Stop that node, and give it the supervised.store settings of this one")
   StartupException tableIgnored(String node);
+
+  @Message(
+      id = 7114,
+      value =
+          "This node has rejoined the cluster, and starts no child, because the other members may have moved passivated children to"
+              + " the database alone. Stop it, and give it the supervised.store settings of the other nodes. Cause: %s")
+  String childrenMissing(String cause);
+
+  @Message(
+      id = 7115,
+      value =
+          "This node is rejoining the cluster, and starts no child until it knows that it has all passivated children. Repeat the call later")
+  String stillRejoining();
+
+  @Message(
+      id = 7116,
+      value = "%d rows of the store could not be written to the data grid. The node retries")
+  IllegalStateException rowsNotReplicated(int rows);
 }

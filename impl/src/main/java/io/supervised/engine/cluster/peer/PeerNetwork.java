@@ -255,8 +255,8 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /** Drops all further messages in both directions, although connections stay open and new ones are made. */
-  public void silence() {
-    silent = true;
+  public void silence(boolean on) {
+    silent = on;
   }
 
   /** Ends all connections, and the life socket last. */
