@@ -226,6 +226,13 @@
             </goals>
             <configuration>
               <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
+              <!-- two tests at a time in the classes that ask for it -->
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+                <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>2</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>

@@ -9,6 +9,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -60,12 +61,7 @@ class SigtermTest {
   }
 
   private static Process start(Path log) throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
+    return TestJvm.with(
             "-Dsupervised.node.name=ends",
             "-Dsupervised.transport.port=" + PORT,
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,

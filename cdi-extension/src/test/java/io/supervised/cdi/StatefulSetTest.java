@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.NodeDown;
 import io.supervised.event.NodeUp;
@@ -88,12 +89,7 @@ class StatefulSetTest {
             .collect(Collectors.joining()));
     pods.put(
         name,
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
+        TestJvm.with(
                 "-Djdk.net.hosts.file=" + folder.resolve("hosts"),
                 "-Dsun.net.inetaddr.ttl=-1",
                 "-Dsupervised.node.name=" + name,

@@ -26,6 +26,8 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
         "-Xss256k",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-BytecodeVerificationRemote",
         "-XX:+ExitOnOutOfMemoryError",
         "-Dorg.jboss.logging.provider=jdk",
         "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n"));

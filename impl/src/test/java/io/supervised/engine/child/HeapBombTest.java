@@ -9,6 +9,7 @@ import io.supervised.ChildSpec;
 import io.supervised.Supervised;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,16 +82,7 @@ class HeapBombTest {
   }
 
   private Process start(String name) throws IOException {
-    return new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
-            "-Xmx64m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            HeapBomb.class.getName(),
-            name,
-            Integer.toString(port))
+    return TestJvm.with("-Xmx64m", HeapBomb.class.getName(), name, Integer.toString(port))
         .redirectErrorStream(true)
         .redirectOutput(folder.resolve(name + ".log").toFile())
         .start();

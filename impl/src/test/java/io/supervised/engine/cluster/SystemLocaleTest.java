@@ -10,13 +10,13 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,15 +70,8 @@ class SystemLocaleTest {
 
   @Test
   void nodes_start_whatever_the_language_of_the_machine() throws Exception {
-    ProcessBuilder builder = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx128m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            TwoNodes.class.getName(),
-            Integer.toString(TestPorts.draw()))
+    ProcessBuilder builder = TestJvm.with(
+            "-Xmx128m", TwoNodes.class.getName(), Integer.toString(TestPorts.draw()))
         .redirectErrorStream(true);
     builder.environment().put("LC_ALL", "C.UTF-8");
     builder.environment().put("LANGUAGE", "de"); // translates also where no German locale was made

@@ -3,9 +3,9 @@ package io.supervised.engine.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,14 +43,7 @@ class CodecJvmFilterTest {
 
   @Test
   void calls_work_if_the_jvm_filter_rejects_everything() throws Exception {
-    Process jvm = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx32m",
-            "-XX:TieredStopAtLevel=1",
-            "-Djdk.serialFilter=!*",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Calls.class.getName())
+    Process jvm = TestJvm.with("-Xmx32m", "-Djdk.serialFilter=!*", Calls.class.getName())
         .redirectErrorStream(true)
         .start();
     String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

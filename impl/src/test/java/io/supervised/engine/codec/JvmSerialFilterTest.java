@@ -17,6 +17,7 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +26,6 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -141,14 +141,9 @@ class JvmSerialFilterTest {
   @Test
   void children_are_started_and_called_despite_a_filter_that_rejects_all_classes()
       throws Exception {
-    Process jvm = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    Process jvm = TestJvm.with(
             "-Xmx128m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "-Djdk.serialFilter=!*",
-            "-cp",
-            System.getProperty("java.class.path"),
             TwoNodes.class.getName(),
             Integer.toString(TestPorts.draw()))
         .redirectErrorStream(true)

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestNodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,13 +21,7 @@ class ShutdownLogTest {
 
   @Test
   void a_node_that_stops_in_a_shutdown_hook_logs_its_departure() throws IOException {
-    Process node = new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
-            "-Xmx128m",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            ShutdownLogTest.class.getName())
+    Process node = TestJvm.with("-Xmx128m", ShutdownLogTest.class.getName())
         .redirectErrorStream(true)
         .start();
     assertThat(new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8))

@@ -94,13 +94,8 @@ public final class ProcessCluster implements AutoCloseable {
   private void spawn() throws IOException {
     String name = "p" + started;
     started++;
-    Process process = new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
+    Process process = TestJvm.with(
             "-Xmx128m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
             RecordingProcess.class.getName(),
             name,
             folder.toString(),

@@ -1,5 +1,6 @@
 package io.supervised.tck.upgrade;
 
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import java.io.BufferedReader;
 import java.io.File;
@@ -21,25 +22,24 @@ final class BuildProcess implements AutoCloseable {
   private static final Path PREVIOUS = Path.of("src", "test", "previous-build");
   static final int PREVIOUS_LEVEL = 3;
 
-  private static final int PORT = TestPorts.draw();
+  /** The first port and the folder for the logs of the nodes of one cluster. */
+  record Site(int port, Path logs) {}
 
   private final String name;
   private final Process process;
   private final PrintWriter orders;
   private final BufferedReader answers;
 
-  private BuildProcess(String node, String classPath, Path log, int formatLevel, String... options)
+  private BuildProcess(String node, String classPath, Site site, int formatLevel, String... options)
       throws IOException {
     name = node;
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
         "-Xmx128m",
         "-Dsupervised.node.name=" + node,
         "-Dsupervised.cluster.name=upgrade-test",
         "-Dsupervised.cluster.format-level=" + formatLevel,
-        "-Dsupervised.transport.port=" + PORT,
+        "-Dsupervised.transport.port=" + site.port(),
         "-Dsupervised.transport.port-range=" + TestPorts.NODES,
         // the machine may be busy with other things
         "-Dsupervised.call.deadline=PT1M",
@@ -47,10 +47,11 @@ final class BuildProcess implements AutoCloseable {
         "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
         "-cp",
         classPath));
+    command.addAll(TestJvm.QUICK_START);
     command.addAll(List.of(options));
     command.add(BuildNode.class.getName());
     process = new ProcessBuilder(command)
-        .redirectError(log.resolve(node + ".log").toFile())
+        .redirectError(site.logs().resolve(node + ".log").toFile())
         .start();
     orders = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
     answers =
@@ -58,29 +59,29 @@ final class BuildProcess implements AutoCloseable {
   }
 
   /** A node of the present build; returns when it has joined. */
-  static BuildProcess ofThisBuild(String node, Path log, int formatLevel, String... options)
+  static BuildProcess ofThisBuild(String node, Site site, int formatLevel, String... options)
       throws IOException {
     return joined(
-        new BuildProcess(node, System.getProperty("java.class.path"), log, formatLevel, options),
-        log);
+        new BuildProcess(node, System.getProperty("java.class.path"), site, formatLevel, options),
+        site);
   }
 
   /** A node of the previous build. */
-  static BuildProcess ofThePreviousBuild(String node, Path log) throws IOException {
-    return ofThePreviousBuild(node, log, PREVIOUS_LEVEL);
+  static BuildProcess ofThePreviousBuild(String node, Site site) throws IOException {
+    return ofThePreviousBuild(node, site, PREVIOUS_LEVEL);
   }
 
   /** The same, with a configured format level and further options for the JVM. */
-  static BuildProcess ofThePreviousBuild(String node, Path log, int formatLevel, String... options)
+  static BuildProcess ofThePreviousBuild(String node, Site site, int formatLevel, String... options)
       throws IOException {
-    return joined(new BuildProcess(node, previousClassPath(), log, formatLevel, options), log);
+    return joined(new BuildProcess(node, previousClassPath(), site, formatLevel, options), site);
   }
 
-  private static BuildProcess joined(BuildProcess started, Path log) throws IOException {
+  private static BuildProcess joined(BuildProcess started, Site site) throws IOException {
     String first = started.answers.readLine();
     if (!"ready".equals(first)) {
       started.kill();
-      throw new IllegalStateException("said " + first + " instead of ready; see " + log);
+      throw new IllegalStateException("said " + first + " instead of ready; see " + site.logs());
     }
     return started;
   }

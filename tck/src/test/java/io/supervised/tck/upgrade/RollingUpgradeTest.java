@@ -26,14 +26,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Nodes of the previous build and of the present one in one cluster: children, their state and calls go both ways. */
 @Tag("proves:rolling-upgrade")
 @Tag("processes")
+@Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeTest {
 
   private static final String TOKEN = "only-for-the-upgrade-test";
@@ -45,6 +49,13 @@ class RollingUpgradeTest {
   private Path logs;
 
   private final List<BuildProcess> started = new ArrayList<>();
+
+  private BuildProcess.Site site;
+
+  @BeforeEach
+  void reserve_ports() {
+    site = new BuildProcess.Site(TestPorts.draw(), logs);
+  }
 
   @AfterEach
   void end() {
@@ -140,10 +151,10 @@ class RollingUpgradeTest {
 
   @Test
   void a_node_refuses_a_cluster_at_format_level_2_which_keeps_serving() throws IOException {
-    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", logs, 2));
+    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", site, 2));
     start(CHILDREN, pinned);
     addsUpTo(1, pinned);
-    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", logs, 2))
+    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", site, 2))
         .isInstanceOf(IllegalStateException.class);
     assertThat(logs.resolve("new.log")).content().contains("SUPV01210", "SUPV00298");
     areSpreadOver(Set.of("pinned"), pinned);
@@ -155,9 +166,9 @@ class RollingUpgradeTest {
     int port = TestPorts.draw(); // the second node takes the next one
     String[] admin = {"-Dsupervised.admin.port=" + port, "-Dsupervised.admin.token=" + TOKEN};
     BuildProcess old =
-        kept(BuildProcess.ofThePreviousBuild("old", logs, BuildProcess.PREVIOUS_LEVEL, admin));
+        kept(BuildProcess.ofThePreviousBuild("old", site, BuildProcess.PREVIOUS_LEVEL, admin));
     start(CHILDREN, old);
-    BuildProcess upgraded = kept(BuildProcess.ofThisBuild("new", logs, FormatGate.CURRENT, admin));
+    BuildProcess upgraded = kept(BuildProcess.ofThisBuild("new", site, FormatGate.CURRENT, admin));
     areSpreadOver(Set.of("old", "new"), old, upgraded);
     for (int asked : List.of(port, port + 1)) {
       for (String report : List.of("problems", "top", "nodes")) {
@@ -311,14 +322,14 @@ class RollingUpgradeTest {
         "-Dsupervised.store.on-failure=refuse"
       };
       int level = BuildProcess.PREVIOUS_LEVEL;
-      BuildProcess old = kept(BuildProcess.ofThePreviousBuild("old", logs, level, store));
+      BuildProcess old = kept(BuildProcess.ofThePreviousBuild("old", site, level, store));
       allAnswer(old, "put basket-untouched-", "1");
       allAnswer(old, "put basket-", "1");
       allAnswer(old, "visit ", "1");
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(logs.resolve("old.log")).content().contains("SUPV04613"));
-      BuildProcess present = kept(BuildProcess.ofThisBuild("new", logs, FormatGate.CURRENT, store));
+      BuildProcess present = kept(BuildProcess.ofThisBuild("new", site, FormatGate.CURRENT, store));
       await()
           .atMost(SOON)
           .untilAsserted(
@@ -337,7 +348,7 @@ class RollingUpgradeTest {
           .untilAsserted(() -> assertThat(present.ask("passivated")).isEqualTo("60"));
       present.kill();
 
-      BuildProcess next = kept(BuildProcess.ofThisBuild("next", logs, FormatGate.CURRENT, store));
+      BuildProcess next = kept(BuildProcess.ofThisBuild("next", site, FormatGate.CURRENT, store));
       allAnswer(next, "put basket-untouched-", "2");
       allAnswer(next, "put basket-", "5");
       allAnswer(next, "revisit ", "2");
@@ -390,16 +401,16 @@ class RollingUpgradeTest {
   }
 
   private BuildProcess previous(String name) throws IOException {
-    return kept(BuildProcess.ofThePreviousBuild(name, logs));
+    return kept(BuildProcess.ofThePreviousBuild(name, site));
   }
 
   private BuildProcess present(String name) throws IOException {
-    return kept(BuildProcess.ofThisBuild(name, logs, FormatGate.CURRENT));
+    return kept(BuildProcess.ofThisBuild(name, site, FormatGate.CURRENT));
   }
 
   /** A node of this release that keeps the cluster open to the previous one. */
   private BuildProcess reversible(String name) throws IOException {
-    return kept(BuildProcess.ofThisBuild(name, logs, BuildProcess.PREVIOUS_LEVEL));
+    return kept(BuildProcess.ofThisBuild(name, site, BuildProcess.PREVIOUS_LEVEL));
   }
 
   private BuildProcess kept(BuildProcess process) {

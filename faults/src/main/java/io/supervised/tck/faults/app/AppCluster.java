@@ -40,6 +40,8 @@ public final class AppCluster implements AutoCloseable {
         "-Xmx" + heapMegabytes + "m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-BytecodeVerificationRemote",
         "-XX:+ExitOnOutOfMemoryError",
         "-Dorg.jboss.logging.provider=jdk",
         "-Djava.util.logging.manager=" + ShutdownLogManager.class.getName(),

@@ -14,13 +14,13 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestJvm;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -213,12 +213,8 @@ class LifeSocketTest {
   }
 
   private Process process() throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    return TestJvm.with(
             "-Xmx32m",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
             Neighbour.class.getName(),
             Integer.toString(here.port()),
             Integer.toString(there.port()))

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -145,14 +146,9 @@ class ClusterKillTest {
   }
 
   private void start(int node, String place, Path answers) throws IOException {
-    processes.add(new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
+    processes.add(TestJvm.with(
             "-Xmx128m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "-Drefuse=" + refuse,
-            "-cp",
-            System.getProperty("java.class.path"),
             StoredProcess.class.getName(),
             Integer.toString(node),
             place,

@@ -20,6 +20,7 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
@@ -66,14 +67,9 @@ class MemoryLimitTest {
   void all_nodes_refuse_new_children_while_replicas_fill_the_heap_of_one() throws IOException {
     int port = TestPorts.draw();
     try (ClusterSupervisor large = start("large", port)) {
-      Process small = new ProcessBuilder(
-              ProcessHandle.current().info().command().orElse("java"),
+      Process small = TestJvm.with(
               "-Xmx96m",
-              "-XX:+UseSerialGC",
               "-XX:+ExitOnOutOfMemoryError",
-              "-XX:TieredStopAtLevel=1",
-              "-cp",
-              System.getProperty("java.class.path"),
               MemoryLimitTest.class.getName(),
               Integer.toString(port))
           .redirectErrorStream(true)
