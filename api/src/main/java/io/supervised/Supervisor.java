@@ -143,7 +143,9 @@ public interface Supervisor {
    * <p>This method returns once the termination is replicated and the child has stopped or exceeded
    * its shutdown timeout. If invoked in a call for which the child is waiting, it returns after
    * replication, and the child stops when its current call returns. Reliable messages that the child
-   * has not delivered are reported as the problem {@code messages-dropped}.
+   * has not delivered are reported as the problem {@code messages-dropped}. If the child has undelivered
+   * {@link io.supervised.event.Durable} events, it runs no further call, but its instance remains until they are delivered; this method waits for
+   * that for at most a second.
    *
    * <p>If a child terminates itself, this method returns true at once, and the termination is
    * committed or rolled back with the running call. It survives failover and restart, and takes

@@ -12,6 +12,10 @@ import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.telemetry.HealthProbes;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
+import io.supervised.event.EventDelivery;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -111,7 +115,16 @@ final class ExtensionState {
         event, runtime.supervisorNames(), name -> supervisor().named(name));
     startupAndShutdown.publish(event, runtime::start);
     publishHealth(event, runtime.beans());
-    event.addObserverMethod(new ForwardingObserver(runtime));
+    event.addObserverMethod(new ForwardingObserver(
+        ClusterWide.Literal.INSTANCE,
+        (fired, metadata) -> runtime.forward(fired, metadata, false)));
+    event.addObserverMethod(
+        new ForwardingObserver(Durable.Literal.INSTANCE, runtime.durableEvents()::forward));
+    event
+        .addBean()
+        .types(EventDelivery.class)
+        .scope(Dependent.class)
+        .createWith(context -> runtime.durableEvents().delivery());
   }
 
   void firedAsync(Object event, EventMetadata metadata) {

@@ -1,19 +1,21 @@
 package io.supervised.cdi;
 
-import io.supervised.event.ClusterWide;
 import jakarta.enterprise.event.Reception;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.EventContext;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
- * Observes every {@link ClusterWide} event before all other observers, and passes it to the cluster. It is not built with a configurator,
+ * Observes every event with a qualifier before all other observers, and passes it on. It is not built with a configurator,
  * because Weld would then wrap its exceptions.
  */
-record ForwardingObserver(SupervisedRuntime runtime) implements ObserverMethod<Object> {
+record ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata> target)
+    implements ObserverMethod<Object> {
 
   @Override
   public Class<?> getBeanClass() {
@@ -27,7 +29,7 @@ record ForwardingObserver(SupervisedRuntime runtime) implements ObserverMethod<O
 
   @Override
   public Set<Annotation> getObservedQualifiers() {
-    return Set.of(ClusterWide.Literal.INSTANCE);
+    return Set.of(qualifier);
   }
 
   @Override
@@ -47,6 +49,6 @@ record ForwardingObserver(SupervisedRuntime runtime) implements ObserverMethod<O
 
   @Override
   public void notify(EventContext<Object> fired) {
-    runtime.forward(fired.getEvent(), fired.getMetadata(), false);
+    target.accept(fired.getEvent(), fired.getMetadata());
   }
 }

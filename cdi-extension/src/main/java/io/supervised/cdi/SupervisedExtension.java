@@ -6,12 +6,14 @@ import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ApplicationEvents;
+import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
@@ -114,6 +116,10 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
   /** Not a synthetic observer, because OpenWebBeans never completes the stage of {@code fireAsync} if one of those throws. */
   public void refuse(@ObservesAsync @ClusterWide Object event, EventMetadata metadata) {
     state.firedAsync(event, metadata);
+  }
+
+  public void refuseDurable(@ObservesAsync @Durable Object event) {
+    DurableEvents.refuseAsync(event);
   }
 
   public void end(@Observes BeforeShutdown event) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
 import io.supervised.cdi.broadcast.ApplicationEvents;
+import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
 import io.supervised.cdi.context.CallContexts;
@@ -56,6 +57,7 @@ public final class SupervisedRuntime {
   private final StubUsers stubUsers = new StubUsers();
   private final CreationContext frames = new CreationContext();
   private final ApplicationEvents events = new ApplicationEvents(this::supervisor, frames);
+  private final DurableEvents durableEvents = new DurableEvents(this::supervisor, frames);
   private final List<String> observerProblems = new CopyOnWriteArrayList<>();
   private final ApplicationContexts contexts = new ApplicationContexts();
   private final ServerDependencies dependencies = new ServerDependencies();
@@ -104,11 +106,17 @@ public final class SupervisedRuntime {
     supervisorPoints.see(point);
     stubUsers.see(point);
     events.see(point);
+    durableEvents.see(point);
   }
 
-  /** As {@link ClusterObservers#subscribe}. */
+  public DurableEvents durableEvents() {
+    return durableEvents;
+  }
+
+  /** As {@link DurableEvents#subscribe} and {@link ClusterObservers#subscribe}. */
   public boolean subscribe(ObserverMethod<?> observer, boolean usesMetadata) {
-    return ClusterObservers.subscribe(observer, usesMetadata, events, observerProblems::add);
+    return durableEvents.subscribe(observer, usesMetadata, observerProblems::add)
+        || ClusterObservers.subscribe(observer, usesMetadata, events, observerProblems::add);
   }
 
   /** Sends an event with the qualifier {@code ClusterWide} to the cluster, unless the supervisor has fired it. */
@@ -187,7 +195,7 @@ public final class SupervisedRuntime {
         requireNonNull(calls)
             .addTo(telemetry == null ? configuration : telemetry.traced(configuration)),
         telemetry == null ? configured : telemetry.observed(configured),
-        events.subscriptions(container, contexts),
+        events.subscriptions(container, contexts, durableEvents.observers(container, contexts)),
         container,
         adapter,
         contexts,

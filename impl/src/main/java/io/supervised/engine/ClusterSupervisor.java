@@ -15,7 +15,9 @@ import io.supervised.engine.call.CallRules;
 import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.LateDataException;
 import io.supervised.engine.cluster.tls.ReloadingContext;
@@ -293,6 +295,18 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    */
   public void broadcast(Object event, Set<String> tags, @Nullable ChildContext sender) {
     slot.nodeFor("Firing a cluster-wide event", Optional.empty()).broadcast(event, tags, sender);
+  }
+
+  /**
+   * Makes a durable event part of the next commit of a child, and throws as {@link io.supervised.event.Durable} describes.
+   *
+   * @param sender null if no child has fired it
+   */
+  public void fireDurably(Object event, Set<String> tags, @Nullable ChildContext sender) {
+    if (!(sender instanceof LiveChild child)) {
+      throw LedgerLog.LOG.eventOutsideChild(event.getClass().getName());
+    }
+    child.fireDurably(event, tags);
   }
 
   /** The cluster-wide events of this node; empty if it is not running. */

@@ -241,6 +241,9 @@ public final class BackupCheck {
         ledger.messages().stream()
             .filter(PendingMessage::isReminder)
             .forEach(reminder -> values.readMessage(reminder.payload()));
+        ledger.messages().stream()
+            .filter(PendingMessage::isEvent)
+            .forEach(event -> values.readEvent(event.payload()));
         new StoredOutcomes(values, codec).check(ledger);
         if (!ledger.outbox().isEmpty()) {
           outboxes.put(child, ledger.outbox());
@@ -252,6 +255,7 @@ public final class BackupCheck {
     void checkOutboxes() {
       outboxes.forEach((sender, outbox) -> {
         var unused = outbox.stream()
+            .filter(message -> !message.isEvent())
             .allMatch(message -> passes(
                 sender,
                 "its message to '" + message.receiver() + "'",

@@ -84,6 +84,7 @@ class EventsTest {
     Eventually.settled(a, b);
 
     EventScenario.run(a, b);
+    TrackingScenario.run(a, b);
   }
 
   private static List<String> ofNodes(TckNode node) {

@@ -5,6 +5,7 @@ import io.supervised.tck.application.Newsroom;
 import io.supervised.tck.application.Numbered;
 import io.supervised.tck.application.Single;
 import io.supervised.tck.application.TicketOffice;
+import io.supervised.tck.application.Tracking;
 import io.supervised.tck.application.Watcher;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -12,7 +13,7 @@ import java.util.ServiceLoader;
 /**
  * A cluster under test, which begins without nodes. One is made for each test and closed after it.
  *
- * <p>A driver is found by {@link ServiceLoader}. Every node runs the application of {@link Numbered}, {@link Single}, {@link Newsroom}, {@link TicketOffice} with its entities, {@link
+ * <p>A driver is found by {@link ServiceLoader}. Every node runs the application of {@link Numbered}, {@link Single}, {@link Newsroom}, {@link Tracking} and {@link TicketOffice} with their entities, {@link
  * Watcher} and {@link Diary}.
  */
 public interface TckCluster extends AutoCloseable {

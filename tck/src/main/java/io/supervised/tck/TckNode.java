@@ -55,4 +55,9 @@ public interface TckNode {
 
   /** Ends the node as a kill -9 would. */
   void kill();
+
+  /** Has the node's {@code Tracking} bean perform a command, and returns its answer. */
+  default String askTracking(String command) {
+    throw new UnsupportedOperationException("askTracking");
+  }
 }

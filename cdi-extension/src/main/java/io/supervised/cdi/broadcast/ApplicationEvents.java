@@ -5,6 +5,7 @@ import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.DurableObservers;
 import io.supervised.event.ClusterWide;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.TransactionPhase;
@@ -57,7 +58,7 @@ public final class ApplicationEvents {
     return Optional.empty();
   }
 
-  private static Optional<Set<String>> tagsOf(ObserverMethod<?> observer) {
+  static Optional<Set<String>> tagsOf(ObserverMethod<?> observer) {
     return EventTags.ofObserver(observer.getObservedType(), observer.getObservedQualifiers());
   }
 
@@ -77,7 +78,8 @@ public final class ApplicationEvents {
   }
 
   /** The contexts are those of the application, in which the observers run. */
-  public Subscriptions subscriptions(BeanManager container, Executor contexts) {
+  public Subscriptions subscriptions(
+      BeanManager container, Executor contexts, DurableObservers durable) {
     RequestContexts requests = new RequestContexts(container);
     return new Subscriptions(
         observers.stream()
@@ -85,20 +87,26 @@ public final class ApplicationEvents {
             .map(observer -> new Subscriptions.Observer(
                 observer.getBeanClass().getName(),
                 tagsOf(observer).orElseThrow(),
-                event -> notify(observer, event, contexts, requests)))
+                event -> notifyOrLog(observer, event, contexts, requests)))
             .toList(),
-        Set.copyOf(types));
+        Set.copyOf(types),
+        durable);
   }
 
   @SuppressWarnings("unchecked") // the tags have matched the event to the observed type
-  private static void notify(
+  static void notify(
       ObserverMethod<?> observer, Object event, Executor contexts, RequestContexts requests) {
     Notification notification = new Notification(event, observer.getObservedQualifiers());
+    contexts.execute(() -> requests.get(() -> {
+      ((ObserverMethod<Object>) observer).notify(notification);
+      return event;
+    }));
+  }
+
+  private static void notifyOrLog(
+      ObserverMethod<?> observer, Object event, Executor contexts, RequestContexts requests) {
     try {
-      contexts.execute(() -> requests.get(() -> {
-        ((ObserverMethod<Object>) observer).notify(notification);
-        return event;
-      }));
+      notify(observer, event, contexts, requests);
     } catch (RuntimeException | Error failed) {
       ExtensionLog.LOG.observerFailed(
           observer.getBeanClass().getName(), event.getClass().getName(), failed);

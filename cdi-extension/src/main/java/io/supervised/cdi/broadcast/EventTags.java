@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.util.Nonbinding;
 import java.lang.annotation.Annotation;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
  */
 final class EventTags {
 
-  private static final Set<Class<?>> IMPLIED = Set.of(ClusterWide.class, Any.class, Received.class);
+  private static final Set<Class<?>> IMPLIED =
+      Set.of(ClusterWide.class, Durable.class, Any.class, Received.class);
 
   private final Map<List<Type>, Set<String>> types = new ConcurrentHashMap<>();
 

@@ -7,7 +7,7 @@ import jakarta.inject.Qualifier;
 import java.lang.annotation.Retention;
 
 /**
- * Keeps Quarkus from notifying a cluster-wide observer when the application fires an event, which has not been committed by then. The build
+ * Keeps Quarkus from notifying a cluster-wide or durable observer when the application fires an event, which has not been committed by then. The build
  * adds it to those observers, because CDI Lite cannot wrap them.
  */
 @Qualifier

@@ -1,9 +1,11 @@
 package io.supervised.cdi.quarkus;
 
 import io.supervised.cdi.ClusterObservers;
+import io.supervised.cdi.broadcast.DurableLog;
 import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
@@ -14,7 +16,7 @@ import jakarta.enterprise.lang.model.declarations.ParameterInfo;
 import jakarta.enterprise.lang.model.types.Type;
 import java.util.List;
 
-/** Takes the observers of the application's cluster-wide events out of Quarkus' notification, and finds them at run time. */
+/** Takes the observers of the application's cluster-wide and durable events out of Quarkus' notification, and finds them at run time. */
 final class ClusterWideObservers {
 
   private ClusterWideObservers() {}
@@ -30,20 +32,24 @@ final class ClusterWideObservers {
 
   private static boolean isEventParameter(ParameterInfo parameter) {
     return parameter.hasAnnotation(Observes.class)
-        && parameter.hasAnnotation(ClusterWide.class)
+        && (parameter.hasAnnotation(ClusterWide.class) || parameter.hasAnnotation(Durable.class))
         && ClusterObservers.KINDS.stream().noneMatch(parameter::hasAnnotation);
   }
 
   /** Only the build sees the other parameters of an observer. */
   static void check(ObserverInfo observer, Messages messages) {
-    if (isEventParameter(observer.eventParameter())
-        && observer.observerMethod().parameters().stream()
-            .anyMatch(parameter -> name(parameter.type()).equals(EventMetadata.class.getName()))
-        && !ClusterObservers.isTypeOfClusterEvents(name(observer.eventType()))) {
-      messages.error(
-          ExtensionLog.LOG.clusterObserverWithMetadata(
-              observer.eventType().toString(), observer.declaringClass().name()),
-          observer);
+    String bean = observer.declaringClass().name();
+    if (!isEventParameter(observer.eventParameter())
+        || bean.equals(QuarkusNode.class.getName())
+        || observer.observerMethod().parameters().stream()
+            .noneMatch(parameter -> name(parameter.type()).equals(EventMetadata.class.getName()))) {
+      return;
+    }
+    String type = observer.eventType().toString();
+    if (observer.eventParameter().hasAnnotation(Durable.class)) {
+      messages.error(DurableLog.LOG.unsuitableDurableObserver(type, bean), observer);
+    } else if (!ClusterObservers.isTypeOfClusterEvents(name(observer.eventType()))) {
+      messages.error(ExtensionLog.LOG.clusterObserverWithMetadata(type, bean), observer);
     }
   }
 

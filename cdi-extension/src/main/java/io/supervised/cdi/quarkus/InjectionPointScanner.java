@@ -7,6 +7,7 @@ import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.build.compatible.spi.AnnotationBuilder;
@@ -84,7 +85,8 @@ final class InjectionPointScanner {
     String[] locations = points.stream()
         .filter(point -> point.namesChild()
             || isRelevant(point.type())
-            || point.declaration().hasAnnotation(ClusterWide.class))
+            || point.declaration().hasAnnotation(ClusterWide.class)
+            || point.declaration().hasAnnotation(Durable.class))
         .map(point -> location(point.declaration()))
         .distinct()
         .toArray(String[]::new);

@@ -3,8 +3,10 @@ package io.supervised.cdi.quarkus;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedRuntime;
 import io.supervised.cdi.broadcast.ApplicationEvents;
+import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
 import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.DataGrid;
 import io.supervised.spi.IdentitySource;
@@ -119,6 +121,14 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
 
   void forwardAsync(@ObservesAsync @ClusterWide Object event, EventMetadata metadata) {
     runtime().forward(event, metadata, true);
+  }
+
+  void store(@Observes @Priority(Integer.MIN_VALUE) @Durable Object event, EventMetadata metadata) {
+    runtime().durableEvents().forward(event, metadata);
+  }
+
+  void storeAsync(@ObservesAsync @Durable Object event) {
+    DurableEvents.refuseAsync(event);
   }
 
   void shutDown(@Observes @Priority(Integer.MIN_VALUE) Shutdown event) {

@@ -10,6 +10,7 @@ import io.supervised.SupervisorName;
 import io.supervised.cdi.SupervisedRuntime;
 import io.supervised.cdi.inject.ChildPoints;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.event.EventDelivery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
@@ -60,6 +61,11 @@ public class SupervisorProducers {
   @ApplicationScoped
   CallerIdentity callerIdentity() {
     return node.runtime().callerIdentity();
+  }
+
+  @Produces
+  EventDelivery eventDelivery() {
+    return node.runtime().durableEvents().delivery();
   }
 
   @Produces

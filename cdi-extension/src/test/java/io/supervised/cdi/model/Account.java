@@ -21,6 +21,7 @@ import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -63,7 +64,22 @@ public abstract class Account implements Payee {
   @ClusterWide
   Event<Notices.Notice> notices;
 
+  @Inject
+  @Durable
+  Event<Notices.Notice> history;
+
   abstract List<Integer> items();
+
+  /** Fires the item and its successor as durable events. */
+  public void publish(int item) {
+    history.fire(new Notices.Notice(self.name(), item));
+    history.fire(new Notices.Notice(self.name(), item + 1));
+  }
+
+  @ReadOnly
+  public List<Integer> currentItems() {
+    return List.copyOf(items());
+  }
 
   private void announce(int item) {
     notices.fire(new Notices.Notice(self.name(), item));
@@ -165,6 +181,7 @@ public abstract class Account implements Payee {
   }
 
   private void changeEverything(int item) {
+    publish(Notices.UNDONE);
     announce(Notices.UNDONE);
     add(item);
     self.reminders().forEach(reminder -> cancel(reminder.name()));

@@ -16,6 +16,8 @@ import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,11 @@ final class ModelRun {
   private final ModelCluster cluster;
   private final Map<String, Expected> model = new TreeMap<>();
 
+  private final Map<String, ItemWatch> watches = new HashMap<>();
+
+  /** The durable events that the present step has committed. */
+  private final List<Notices.Notice> published = new ArrayList<>();
+
   private record Expected(
       int bean,
       List<Integer> arguments,
@@ -51,15 +58,80 @@ final class ModelRun {
 
   ModelRun(ModelCluster cluster) {
     this.cluster = cluster;
+    Notices.RECORDED.clear();
   }
 
   void apply(Step step) {
     long dropped = cluster.droppedMessages();
     perform(step);
+    awaitPublished();
+    checkWatches();
     assertThat(cluster.notices()).as("unexpected events").allMatch(List::isEmpty);
     cluster.sweep();
     if (step.operation() != Step.Operation.PARK_AND_TERMINATE) {
       assertThat(cluster.droppedMessages()).as("dropped messages").isLessThanOrEqualTo(dropped);
+    }
+  }
+
+  private void publish(Account account, String name, int item) {
+    account.publish(item);
+    published.addAll(List.of(new Notices.Notice(name, item), new Notices.Notice(name, item + 1)));
+  }
+
+  /** The sort is stable, so the events of each child retain their order. */
+  private void awaitPublished() {
+    Comparator<Notices.Notice> byChild = Comparator.comparing(Notices.Notice::child);
+    published.sort(byChild);
+    soon()
+        .untilAsserted(() -> assertThat(Notices.RECORDED.stream().sorted(byChild))
+            .containsExactlyElementsOf(published));
+    Notices.RECORDED.clear();
+    published.clear();
+  }
+
+  private void watch(Child<? extends Account> child) {
+    int bean = model.get(child.name()).bean();
+    if ((bean == ModelCluster.DURABLE_BEAN || bean == ModelCluster.ENTITY_BEAN)
+        && !watches.containsKey(child.name())) {
+      watches.put(child.name(), new ItemWatch());
+      child.watch(Account::currentItems).subscribe(watches.get(child.name()));
+    }
+  }
+
+  /** Each watch has the latest items and has seen no undone ones, unless its child is deleted or its node has stopped. */
+  private void checkWatches() {
+    watches.forEach((name, watch) -> soon().untilAsserted(() -> {
+      Throwable failure = watch.failure;
+      if (failure != null && String.valueOf(failure.getMessage()).startsWith("SUPV07806")) {
+        return;
+      } else if (!model.containsKey(name)) {
+        assertThat(failure).isInstanceOf(NoSuchChildException.class);
+        return;
+      }
+      List<Integer> items = model.get(name).items();
+      assertThat(failure).isNull();
+      assertThat(watch.values)
+          .endsWith(items)
+          .allMatch(seen -> seen.equals(items.stream().limit(seen.size()).toList()));
+    }));
+    watches.values().removeIf(watch -> watch.failure != null);
+  }
+
+  /** The watch of a child ends with a termination, also with one that a refund will cancel. */
+  private void closeInVain(Account sender, String name, String to, int value) {
+    Optional.ofNullable(watches.remove(name)).ifPresent(ItemWatch::cancel);
+    sender.close(to, oneRejected(name, to, value));
+  }
+
+  /** Every other termination finds durable events on their way. */
+  private void terminate(Supervisor node, Step step) {
+    String name = step.child();
+    if (model.containsKey(name) && step.value() % 2 == 0) {
+      publish(account(node, step), name, step.value());
+    }
+    assertThat(node.terminateChild(name)).isEqualTo(model.remove(name) != null);
+    if (!published.isEmpty()) {
+      awaitAbsence(name);
     }
   }
 
@@ -68,7 +140,10 @@ final class ModelRun {
     int value = step.value();
     Supervisor node = cluster.node(value / ModelCluster.BEANS);
     switch (step.operation()) {
-      case CALL -> added(step, account(node, step).add(value));
+      case CALL -> {
+        watch(child(node, step));
+        added(step, account(node, step).add(value));
+      }
       case ASYNC_CALL -> added(step, addLater(account(node, step), value));
       case BURST -> burst(node, step);
       case COMMIT ->
@@ -117,7 +192,7 @@ final class ModelRun {
           awaitAbsence(name);
         });
       case CLOSE_REJECTED -> // the refund cancels the termination
-        withReceiver(node, step, (sender, to) -> sender.close(to, oneRejected(name, to, value)));
+        withReceiver(node, step, (sender, to) -> closeInVain(sender, name, to, value));
       case CLOSE_AND_THROW -> closeAndThrow(account(node, step), value);
       case PARK_AND_RETRY ->
         withParked(node, step, receiver -> {
@@ -150,7 +225,7 @@ final class ModelRun {
             ChildConflictException.class,
             present -> start(node, name, created(name, present.bean(), List.of(-1))));
       case EXISTS -> assertThat(node.exists(name)).isEqualTo(model.containsKey(name));
-      case TERMINATE -> assertThat(node.terminateChild(name)).isEqualTo(model.remove(name) != null);
+      case TERMINATE -> terminate(node, step);
       case LIST_ENTITIES -> listEntities(node);
       case CALL_IF_EXISTS -> {
         Optional<Account.Wallet> wallet = wallets(node).ifExists(id(name));
@@ -200,6 +275,7 @@ final class ModelRun {
     int item = step.value();
     added(step, account(node, step).addAndAnnounce(item).toCompletableFuture().join());
     String child = step.child();
+    publish(account(node, step), child, item);
     for (List<Notices.Notice> received : cluster.notices()) {
       soon()
           .untilAsserted(() -> assertThat(received)
@@ -317,13 +393,14 @@ final class ModelRun {
         Step step = new Step(Step.Operation.REMIND_NOW, names.get(at), value);
         Account sender = account(cluster.node(0), step);
         String to = names.get(at + 1);
+        publish(sender, step.child(), value);
         switch ((value + at / 2) % 4) {
           case 0 -> {
             sender.close(to, accepted(to, value));
             model.remove(step.child());
             closed.add(step.child());
           }
-          case 1 -> sender.close(to, oneRejected(step.child(), to, value));
+          case 1 -> closeInVain(sender, step.child(), to, value);
           case 2 -> sender.send(to, oneRejected(step.child(), to, value));
           default -> {
             remindNow(cluster.node(0), step);

@@ -1,17 +1,27 @@
 package io.supervised.cdi.model;
 
+import io.supervised.OverloadedException;
 import io.supervised.event.ClusterWide;
+import io.supervised.event.Durable;
+import io.supervised.event.EventDelivery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The cluster-wide events that a node has received. */
+/** The cluster-wide events that a node has received, and the durable events that any node has. */
 @ApplicationScoped
 public class Notices {
 
   /** The item of the events that calls fire before they fail. */
   static final int UNDONE = -1;
+
+  /** The durable events without their repetitions; runs do not overlap. */
+  static final List<Notice> RECORDED = new CopyOnWriteArrayList<>();
+
+  private static final Set<String> IDS = ConcurrentHashMap.newKeySet();
 
   public record Notice(String child, int item) {}
 
@@ -19,6 +29,17 @@ public class Notices {
 
   void observe(@Observes @ClusterWide Notice notice) {
     received.add(notice);
+  }
+
+  void record(@Observes @Durable Notice notice, EventDelivery delivery) {
+    if (Account.DELAY_DELIVERIES.get()) {
+      throw new OverloadedException("busy");
+    }
+    synchronized (IDS) {
+      if (IDS.add(delivery.id())) {
+        RECORDED.add(notice);
+      }
+    }
   }
 
   public List<Notice> received() {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("proves:rollback")
 @Tag("proves:reliability")
+@Tag("proves:waiting")
+@Tag("proves:durable-events")
 class StateModelTest {
   private static final long FIRST_SEED = Long.getLong("model.seed", 1);
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("model.minutes", 0));

@@ -157,7 +157,8 @@ final class ChildCalls {
   private boolean waitsForTermination(Delivery call) {
     return child.isTerminating()
         && hasCaller(call)
-        && (child.life().makeWayFor(call) || !child.ledger().current().backlog().isFailing());
+        && (child.life().makeWayFor(call)
+            || !(child.ledger().current().backlog().isFailing() || child.life().isStalled()));
   }
 
   private boolean needsStore(Delivery call) {

@@ -24,7 +24,9 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -91,7 +93,9 @@ final class ChildLedger {
 
   /** A child is not passivated while a delivery is due or a stalled termination retries one, and does not expire while any is pending. */
   boolean keepsChildActive() {
-    if (child.life().isStalled() && current().work().due() != PendingWork.NEVER) {
+    if (current().terminating() && current().hasEvents()) {
+      return true; // as a passivated child, it would seem to exist
+    } else if (child.life().isStalled() && current().work().due() != PendingWork.NEVER) {
       return true; // the next activation would not know, and stall again
     }
     return child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
@@ -216,18 +220,40 @@ final class ChildLedger {
       if (!host.deliveries().directory().isPossible(route.child(), target.type())) {
         throw LedgerLog.LOG.impossibleReceiver(route.child());
       }
-      byte[] payload = values().write(message);
-      // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
-      return ledger -> ledger.with(backlog -> enqueue(
-          backlog,
-          new PendingMessage(
-              nextId(),
-              route,
-              child.now().toEpochMilli(),
-              message.getClass().getName(),
-              payload,
-              Attempts.startingAt(Attempts.RELEASED, Attempts.Status.NOT_APPLIED))));
+      return outgoing(route, message);
     });
+  }
+
+  void fire(Object event, Set<String> tags) {
+    change(() -> {
+      DurableObservers observers = host.deliveries().observers();
+      Set<String> implied = observers.tagsOfClass().apply(event);
+      List<String> further =
+          tags.stream().filter(tag -> !implied.contains(tag)).sorted().toList();
+      var unused = observers.of(event, further);
+      if (!host.rollout().allows(Route.ToObservers.LEVEL)) {
+        throw LedgerLog.LOG.eventBeforeUpgrade(event.getClass().getName());
+      }
+      UnaryOperator<Ledger> enqueue = outgoing(new Route.ToObservers(further), event);
+      return ledger -> {
+        child.life().checkAcceptsEvents();
+        return enqueue.apply(ledger);
+      };
+    });
+  }
+
+  private UnaryOperator<Ledger> outgoing(Route route, Object message) {
+    byte[] payload = values().write(message);
+    // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
+    return ledger -> ledger.with(backlog -> enqueue(
+        backlog,
+        new PendingMessage(
+            nextId(),
+            route,
+            child.now().toEpochMilli(),
+            message.getClass().getName(),
+            payload,
+            Attempts.startingAt(Attempts.RELEASED, Attempts.Status.NOT_APPLIED))));
   }
 
   /** A receiver that fails must not exhaust the outbox, or fail the calls that also serve other receivers if that can be avoided. */
@@ -246,6 +272,7 @@ final class ChildLedger {
     if (failing.isPresent() && failures.hasHandler(message)) {
       return bounded(backlog, message.with(failures.undeliverable(message, full)));
     } else if (failing.filter(Attempts::isParked).isPresent()
+        && !message.isEvent()
         && !host.deliveries().directory().exists(receiver)) {
       host.deliveries().overflows().add(child.plan().name(), 1);
       return backlog;
@@ -275,6 +302,24 @@ final class ChildLedger {
     terminationRequests.incrementAndGet();
     change(() -> ledger -> ledger.withTermination(true));
     return true;
+  }
+
+  /**
+   * Commits a termination by another caller, which waits for the durable events alone. Called in the child's turn. Completes with whether it is
+   * replicated.
+   */
+  CompletionStage<Boolean> terminateAfterEvents() {
+    Backlog before = current().backlog();
+    return keeper
+        .amend(ledger -> ledger
+            .withTermination(true)
+            .with(backlog -> backlog.without(entry -> !entry.isEvent())))
+        .thenApplyAsync(
+            outcome -> {
+              scheduler.drain(before.without(PendingMessage::isEvent));
+              return outcome.isSafe();
+            },
+            host.threads().callbacks());
   }
 
   int terminationRequests() {

@@ -37,7 +37,9 @@ final class DeliveryFailures {
 
   /** The progress of a message after an attempt that began at the given time; empty if the message was applied nevertheless. */
   Optional<Attempts> ofAttempt(PendingMessage message, Throwable cause, long begun) {
-    if (child.isTerminating() && DeliveryRules.maySignalDeadlock(cause)) {
+    if (message.isEvent()) { // it may be repeated, so a doubt does not matter
+      return Optional.of(of(message, cause));
+    } else if (child.isTerminating() && DeliveryRules.maySignalDeadlock(cause)) {
       stalledTermination = true;
     }
     Attempts before = message.attempts();
@@ -92,7 +94,7 @@ final class DeliveryFailures {
   /** Whether an {@code @Undeliverable} method can take the message. */
   boolean hasHandler(PendingMessage message) {
     Receivers handlers = host.deliveries().undeliverableMethods(child.bean().type());
-    if (handlers.methods().isEmpty()) {
+    if (handlers.methods().isEmpty() || message.isEvent()) {
       return false;
     }
     try {

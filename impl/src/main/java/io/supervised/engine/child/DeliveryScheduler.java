@@ -215,6 +215,14 @@ final class DeliveryScheduler {
     }
   }
 
+  /** Gives up the entries of a child that another caller has terminated, after a last attempt for the messages. */
+  void drain(Backlog removed) {
+    relay.drain(removed);
+    if (removed.size() > removed.outgoing()) {
+      LedgerLog.LOG.remindersDeleted(child.plan().name());
+    }
+  }
+
   /** The next activation continues from the record. A terminated child has none, so its outbox is drained from memory. */
   synchronized void end() {
     ended = true;

@@ -4,11 +4,13 @@ import io.supervised.engine.child.commit.Creation;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -32,6 +34,7 @@ public final class EntityLife {
   private volatile OptionalLong endingSince = OptionalLong.empty();
 
   private volatile boolean used;
+  private volatile boolean refusesEvents;
   private @Nullable CompletableFuture<OptionalLong> recording;
 
   EntityLife(LiveChild child) {
@@ -164,10 +167,58 @@ public final class EntityLife {
     return recording;
   }
 
+  // ---- durable events, which a termination must not delete
+
+  public boolean hasEvents() {
+    return NodeDeliveries.ledgerOf(child).hasEvents();
+  }
+
+  /** Returns true if the child has no undelivered event. It then accepts no further one, so that the caller can terminate it at once. */
+  public boolean closeForEvents() {
+    StateKeeper keeper;
+    synchronized (child.committing()) {
+      keeper = child.keeper();
+      if (keeper == null) {
+        refusesEvents = true;
+        return true;
+      }
+    }
+    synchronized (keeper.ledger()) {
+      refusesEvents = !hasEvents();
+      return refusesEvents;
+    }
+  }
+
+  /** Called under the lock of the ledger. */
+  void checkAcceptsEvents() {
+    if (refusesEvents) {
+      throw child.committing().outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+    }
+  }
+
+  /**
+   * Makes the child terminate itself, which it does once it has delivered its events. Completes with false if it has to be asked again.
+   *
+   * @param awaited whether a call of the child waits for the result, so that the termination must commit with that call
+   */
+  public CompletionStage<Boolean> terminateAfterEvents(boolean awaited) {
+    return awaited
+        ? CompletableFuture.supplyAsync(
+            child::terminateWithPendingCall, child.host().threads().callbacks())
+        : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents());
+  }
+
   // ---- succession
 
-  /** Whether a receiver of the last messages of an entity has not answered, possibly because it waits for that entity. */
+  /**
+   * Whether a receiver of the last messages of an entity has not answered, possibly because it waits for that entity, or its last durable events
+   * are overdue.
+   */
   boolean isStalled() {
+    Ledger replicated = child.replicatedLedger();
+    if (replicated.terminating() && replicated.hasEvents() && !isAboutToEnd()) {
+      return true;
+    }
     return child.bean().entity().isPresent()
         && child
             .usedLedger()

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -173,6 +174,11 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   @Override
   public void sendReliably(Child<?> receiver, Object message) {
     ledger().send(receiver, message);
+  }
+
+  /** Makes a durable event part of the child's next commit; the tags select its observers. */
+  public void fireDurably(Object event, Set<String> tags) {
+    ledger().fire(event, tags);
   }
 
   /**

@@ -84,6 +84,7 @@ public final class NodeDeliveries {
   private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Transport transport;
   private volatile @Nullable Directory directory;
+  private volatile DurableObservers observers = DurableObservers.NONE;
   private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
   private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
@@ -121,6 +122,15 @@ public final class NodeDeliveries {
 
   Directory directory() {
     return requireNonNull(directory);
+  }
+
+  /** Called before any child starts. */
+  public void deliverEventsTo(DurableObservers local) {
+    observers = local;
+  }
+
+  public DurableObservers observers() {
+    return observers;
   }
 
   /** Whether a receiver that no longer exists is known to have applied a message. */

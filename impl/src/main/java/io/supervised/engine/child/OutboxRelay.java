@@ -2,23 +2,33 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
+import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Route;
+import io.supervised.event.EventDelivery;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the replicated messages of one activation, one at a time for each receiver, and enters the results in the ledger. Thread-safe. */
+/** Sends the replicated messages and durable events of one activation, one at a time for each receiver, and enters the results in the ledger. Thread-safe. */
 final class OutboxRelay {
 
   /** Bounds the work of one poll, and the burst of a large fan-out. */
   private static final int MAX_RECEIVERS = 128;
+
+  /** An observer has no deadline, so one that runs for this long is reported. */
+  private static final long SLOW_OBSERVER_MILLIS = 60_000;
 
   private final LiveChild child;
   private final NodeDeliveries node;
@@ -83,7 +93,7 @@ final class OutboxRelay {
 
   private void send(Attempt attempt) {
     long begun = node.clock().millis();
-    var unused = node.transport().deliver(attempt.message).whenComplete((nothing, failure) -> {
+    var unused = deliver(attempt.message).whenComplete((nothing, failure) -> {
       if (failure != null && !child.isRunning()) {
         return;
       }
@@ -97,6 +107,39 @@ final class OutboxRelay {
       }
       onResult.run();
     });
+  }
+
+  private CompletionStage<?> deliver(PendingMessage message) {
+    if (!(message.route() instanceof Route.ToObservers route)) {
+      return node.transport().deliver(message);
+    }
+    CompletableFuture<Boolean> observed = new CompletableFuture<>();
+    child.host().threads().callbacks().execute(() -> {
+      try {
+        notifyObservers(message, route);
+      } catch (RuntimeException | Error failed) {
+        observed.completeExceptionally(failed);
+      }
+      observed.complete(true);
+    });
+    return observed;
+  }
+
+  private void notifyObservers(PendingMessage stored, Route.ToObservers route) {
+    MessageId id = stored.id();
+    String name = child.plan().name();
+    EventDelivery delivery = new EventDelivery(
+        id.stream() + "-" + id.sequence(), name, Instant.ofEpochMilli(stored.time()));
+    Object event = child.ledger().values().readEvent(stored.payload());
+    Future<?> report =
+        child.host().threads().schedule(() -> node.delayed().add(name, 1), SLOW_OBSERVER_MILLIS);
+    try {
+      node.observers()
+          .of(event, route.tags())
+          .forEach(observer -> observer.action().accept(event, delivery));
+    } finally {
+      report.cancel(false);
+    }
   }
 
   synchronized boolean hasResults() {
@@ -150,7 +193,7 @@ final class OutboxRelay {
   }
 
   private void drain(List<PendingMessage> messages, int next) {
-    var unused = node.transport().deliver(messages.get(next)).whenComplete((nothing, failure) -> {
+    var unused = deliver(messages.get(next)).whenComplete((nothing, failure) -> {
       if (failure != null) {
         node.dropped(child.plan().name(), messages.size() - next);
       } else if (next + 1 < messages.size()) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.codec;
 
 import io.supervised.Keep;
+import io.supervised.event.Durable;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.MalformedParameterizedTypeException;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /** Computes the classes that the methods of supervised beans name, and all classes reachable from them. */
 final class SignatureClosure {
   /* From a method:  parameters, result and declared exceptions, with their type arguments and bounds.
-   * From a bean:    the types of its fields with @Keep
+   * From a bean:    the types of its fields with @Keep, and of the events that it injects with @Durable
    * From a class:   its supertypes, the types of its serialized fields, and its permitted subclasses.
    * Not followed:   classes of the JDK, of which only the superclasses are reached; the bean itself, which is not serialized.
    * An interface is reached like a class, but its implementations are not, unless it is sealed. */
@@ -58,7 +59,8 @@ final class SignatureClosure {
     }
     ignoringMissingClasses(() -> Stream.of(type.getDeclaredMethods()).forEach(this::enterMethod));
     ignoringMissingClasses(() -> Stream.of(type.getDeclaredFields())
-        .filter(field -> field.isAnnotationPresent(Keep.class))
+        .filter(field ->
+            field.isAnnotationPresent(Keep.class) || field.isAnnotationPresent(Durable.class))
         .map(Field::getGenericType)
         .forEach(this::addAll));
     ignoringMissingClasses(() -> superTypes(type).forEach(parent -> {

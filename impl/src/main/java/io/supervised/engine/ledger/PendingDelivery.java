@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A reminder or outgoing message as an operator sees it, without its content. Part of the wire format.
  *
- * @param kind {@code reminder} or {@code message}
+ * @param kind {@code reminder}, {@code message} or {@code event}
  * @param receiver empty for a reminder
  * @param due the next attempt; if it is parked, the time at which it was first due
  * @param periodMillis 0 unless it is a periodic reminder

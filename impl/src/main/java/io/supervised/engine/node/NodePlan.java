@@ -60,12 +60,13 @@ public record NodePlan(
 
   /** The codec for the arguments and results of bean methods and registrars. */
   Codec codec(FormatGate formats) {
-    return codec(configuration.calls().maxBytes(), formats);
+    return codec(configuration.calls().maxBytes(), formats, Set.of());
   }
 
-  /** The same codec with another size limit. */
-  Codec codec(int maxBytes, FormatGate formats) {
-    return codec(maxBytes, formats, Set.of());
+  /** The codec for states, which also allows the types of durable events. */
+  Codec stateCodec(FormatGate formats) {
+    return codec(
+        configuration.supervision().maxState(), formats, subscriptions.durable().types());
   }
 
   /** The codec for cluster-wide events, which also allows their types. */

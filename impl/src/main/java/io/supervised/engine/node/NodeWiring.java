@@ -177,7 +177,7 @@ public final class NodeWiring {
     lifecycle.onStop(Stage.CONNECTIONS, connections::close);
 
     // children
-    this.stateCodec = plan.codec(supervision.maxState(), formats);
+    this.stateCodec = plan.stateCodec(formats);
     this.threads = new ChildThreads(
         prefix,
         supervision.threads(),
@@ -296,6 +296,7 @@ public final class NodeWiring {
         threads.internalCallbacks());
     this.wakeup = passivation(memoryGuard());
     host.deliveries().lookUpIn(new ReceiverDirectory(this, localName));
+    host.deliveries().deliverEventsTo(plan.subscriptions().durable());
     StrandedMessages stranded = new StrandedMessages(this);
     host.deliveries().includeStranded(stranded::problem);
     lifecycle.everyBlocking(StrandedMessages.INTERVAL, stranded::check);

@@ -45,6 +45,9 @@ final class ChildController {
   /** The move count of the handoff that the target segment has not answered yet; 0 if none is pending. */
   private long pendingMove;
 
+  /** The {@link DeferredTermination} that the child is committing, if any. */
+  private UUID endingBy = DesiredState.NO_OPERATION;
+
   /** Creates the controller of a declared child that has no registry entry. */
   static ChildController declared(DeclaredChild child, Grant grant, SegmentContext context) {
     return new ChildController(
@@ -200,6 +203,21 @@ final class ChildController {
     fresh = false;
     decision.end(operation);
     return replyWhenReplicated(Reply.of(Kind.DONE), stopped);
+  }
+
+  UUID endingBy() {
+    return endingBy;
+  }
+
+  void endingBy(UUID operation) {
+    endingBy = operation;
+  }
+
+  /** Records a {@link DeferredTermination}, so that its repetition does not end a successor; replies once all members know. */
+  CompletionStage<Reply> recordTermination(UUID operation) {
+    record.addTermination(operation);
+    decision.make(decision.desired(), entry().report());
+    return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
   /** As {@link io.supervised.engine.child.ActivationListener#use}. */

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The data that the holder of a child keeps about it, replicates to other nodes and reports in events. Not thread-safe. */
@@ -92,6 +93,14 @@ final class ChildRecord {
     givenUp = false;
     restarts.reset();
     reason = "";
+  }
+
+  void addTermination(UUID operation) {
+    long now = context.node().now().toEpochMilli();
+    terminations = terminations
+        .at(now)
+        .with(new RecentTerminations.Termination(
+            operation, now + context.node().tombstoneRetention().toMillis()));
   }
 
   StoredSpec spec() {

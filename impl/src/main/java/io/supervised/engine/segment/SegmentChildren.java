@@ -44,6 +44,25 @@ public interface SegmentChildren {
     return Optional.empty();
   }
 
+  /** Whether a child can have durable events that an activation on this node would deliver. */
+  default boolean deliversEvents(String child) {
+    return false;
+  }
+
+  /** Whether a running child has undelivered durable events. */
+  default boolean hasEvents(String child) {
+    return false;
+  }
+
+  /**
+   * As {@link io.supervised.engine.child.EntityLife#terminateAfterEvents}, but completed on the thread of the segments. Empty if the activation has
+   * no durable events, and accepts none from now on.
+   */
+  default Optional<CompletionStage<Boolean>> terminateAfterEvents(
+      String child, Token token, boolean awaited) {
+    return Optional.empty();
+  }
+
   /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */
   default void expireLater(String child, ChildEntry passivated) {}
 }

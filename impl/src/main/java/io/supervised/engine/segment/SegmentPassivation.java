@@ -40,7 +40,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     ChildController present = segment.controller(child);
     if (running(child, activation) != null) {
       return segment
-          .decide(child, name -> name.terminate(DesiredState.NO_OPERATION, false))
+          .decide(child, name -> name.terminate(name.endingBy(), false))
           .thenApply(reply -> reply.kind() == Kind.DONE);
     }
     return present == null || present.isWanted() || !segment.mayDecide()

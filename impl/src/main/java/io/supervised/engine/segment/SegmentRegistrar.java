@@ -126,6 +126,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     if (entry != null && entry.wasTerminatedBy(operation)) {
       return segment.decide(child, name -> name.replyWhenTerminated(stopped));
     }
+    DeferredTermination deferred = new DeferredTermination(segment, child, operation, stopped);
+    Supplier<CompletionStage<Reply>> atOnce =
+        () -> segment.decide(child, name -> name.terminate(operation, stopped));
     ChildController present = segment.controller(child);
     if (present != null && present.isWanted()) {
       Presence presence = present.presence();
@@ -134,7 +137,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       }
       return presence == Presence.UNCREATED
           ? Reply.of(Kind.ABSENT).now()
-          : segment.decide(child, name -> name.terminate(operation, stopped));
+          : deferred.ofWanted(present).orElseGet(atOnce);
     }
     DesiredState known = known(child);
     if (known == null) {
@@ -142,7 +145,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     } else if (isElsewhere(child)) {
       return elsewhere(child);
     } else if (isPassivated(child)) {
-      return segment.decide(child, name -> name.terminate(operation, stopped));
+      return deferred.ofPassivated(requireNonNull(entry)).orElseGet(atOnce);
     }
     return segment.decide(child, name -> name.replyWhenReplicated(Reply.of(Kind.ABSENT), stopped));
   }

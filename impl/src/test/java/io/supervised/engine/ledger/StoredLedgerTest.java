@@ -23,6 +23,7 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.event.Durable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,12 @@ class StoredLedgerTest {
     public CompletionStage<Charge> pay(Charge charge) {
       return CompletableFuture.completedStage(charge);
     }
+  }
+
+  /** Names the class of its event nowhere else. */
+  static class Till {
+    @Durable
+    Consumer<NextShop.Charge> charged;
   }
 
   @DeliveryPolicy(maxAttempts = 0, backoff = "soon")
@@ -125,6 +133,17 @@ class StoredLedgerTest {
         .startsWith(0L, 1_000L, 2_000L, 4_000L)
         .endsWith(300_000L)
         .isSorted();
+  }
+
+  @Test
+  void a_later_release_reads_a_durable_event_of_ledger_format_4() throws Exception {
+    PendingMessage event =
+        Ledger.of(new Snapshot(0, sample("ledger-4.record"))).messages().get(0);
+
+    assertThat(event.route()).isEqualTo(new Route.ToObservers(List.of("@Express()")));
+    assertThat(event.label()).isEqualTo("event:1-3");
+    assertThat(new StoredValues(Till.class, codec(Till.class)).readEvent(event.payload()))
+        .isEqualTo(CHARGE);
   }
 
   @Test

@@ -38,6 +38,9 @@ public class Answers {
   @Inject
   TicketOffice office;
 
+  @Inject
+  Tracking tracking;
+
   public String answer(String question) {
     int space = question.indexOf(' ');
     return space < 0
@@ -71,6 +74,7 @@ public class Answers {
     return switch (question) {
       case "nodeFor" -> supervisor.nodeFor(name).map(ClusterNode::name).orElse("");
       case "entities" -> office.perform(name);
+      case "tracking" -> tracking.perform(name);
       case "events" -> newsroom.perform(name);
       case "restart" -> restarted(name);
       case "move" -> moved(name);

@@ -140,6 +140,11 @@ final class ServerNode implements TckNode {
     return answer("events " + command);
   }
 
+  @Override
+  public String askTracking(String command) {
+    return answer("tracking " + command);
+  }
+
   private Stream<String> lines(String question) {
     return answer(question).lines();
   }

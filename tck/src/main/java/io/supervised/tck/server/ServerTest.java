@@ -6,6 +6,7 @@ import io.supervised.tck.EntityScenario;
 import io.supervised.tck.EventScenario;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.Proves;
+import io.supervised.tck.TrackingScenario;
 import io.supervised.tck.application.Diary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -160,9 +161,11 @@ class ServerTest {
   @Test
   @Order(9)
   @Shows(Check.ENTITIES)
-  @Proves("entities: they are injected, listed, passivated, deleted and expired on each server")
+  @Proves(
+      "entities: they are injected, listed, passivated, watched, observed, deleted and expired on each server")
   void entities_have_their_life_cycle() {
     EntityScenario.run(a, b);
+    TrackingScenario.run(a, b);
   }
 
   @Test

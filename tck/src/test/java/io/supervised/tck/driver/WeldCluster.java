@@ -12,9 +12,11 @@ import io.supervised.tck.application.Diary;
 import io.supervised.tck.application.Newsroom;
 import io.supervised.tck.application.Numbered;
 import io.supervised.tck.application.Reporter;
+import io.supervised.tck.application.Shipment;
 import io.supervised.tck.application.Single;
 import io.supervised.tck.application.Ticket;
 import io.supervised.tck.application.TicketOffice;
+import io.supervised.tck.application.Tracking;
 import io.supervised.tck.application.Unsettled;
 import io.supervised.tck.application.Voucher;
 import io.supervised.tck.application.Watcher;
@@ -47,6 +49,8 @@ public final class WeldCluster implements TckCluster {
             Newsroom.class,
             Newsroom.Desk.class,
             Reporter.class,
+            Shipment.class,
+            Tracking.class,
             Ticket.class,
             Voucher.class,
             TicketOffice.class));
@@ -125,6 +129,11 @@ public final class WeldCluster implements TckCluster {
     @Override
     public String askEvents(String command) {
       return application.get(Newsroom.class).perform(command);
+    }
+
+    @Override
+    public String askTracking(String command) {
+      return application.get(Tracking.class).perform(command);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.supervised.engine.call.broadcast;
 
+import io.supervised.engine.child.DurableObservers;
 import io.supervised.engine.core.Member;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -14,10 +15,12 @@ import java.util.stream.Stream;
  *
  * @param observers in the order of their notification
  * @param types the observed and the fired types, which extend the allow-list
+ * @param durable are not announced, because a durable event stays on its node
  */
-public record Subscriptions(List<Observer> observers, Set<Type> types) {
+public record Subscriptions(List<Observer> observers, Set<Type> types, DurableObservers durable) {
 
-  public static final Subscriptions NONE = new Subscriptions(List.of(), Set.of());
+  public static final Subscriptions NONE =
+      new Subscriptions(List.of(), Set.of(), DurableObservers.NONE);
 
   private static final String PREFIX = "supervised.observer:";
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,10 @@ public final class Backlog {
 
   public Backlog remove(String label) {
     return byLabel.get(label) == null ? this : replace(label, null);
+  }
+
+  public Backlog without(Predicate<PendingMessage> removed) {
+    return updateAll(all().stream().filter(removed), any -> null);
   }
 
   /** Changes the present form of an entry, unless it was removed or replaced. A result of null removes it. */

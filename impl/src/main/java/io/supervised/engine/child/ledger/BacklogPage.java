@@ -8,9 +8,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * between two slots, and the record refers to a page only after it is replicated.
  *
  * @param id positive and random, except for its lowest bit, which is the slot
- * @param hasCronRule whether a reminder in it has one, which decides the format of each record that refers to it
+ * @param format the ledger format that its entries need, and so each record that refers to it
  */
-public record BacklogPage(long id, Backlog content, boolean hasCronRule) {
+public record BacklogPage(long id, Backlog content, int format) {
 
   /** The names of the slots among the pages of a child. */
   public static final List<String> SLOTS = List.of("m0", "m1");
@@ -19,7 +19,7 @@ public record BacklogPage(long id, Backlog content, boolean hasCronRule) {
   private static final int SMALL = 64;
 
   public BacklogPage(long id, Backlog content) {
-    this(id, content, content.all().stream().anyMatch(PendingMessage::hasCronRule));
+    this(id, content, LedgerCodec.formatOf(content.all()));
   }
 
   /** Whether the backlog should get a new page, or do without one. */

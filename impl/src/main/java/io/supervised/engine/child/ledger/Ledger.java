@@ -123,11 +123,13 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
 
   /** What the next child of the name takes over from one whose termination cannot wait: the outbox, and the receipts of messages. */
   public Ledger ofSuccessor() {
-    Backlog outbox = backlog;
-    for (PendingMessage each : messages()) {
-      outbox = each.isReminder() ? outbox.remove(each.label()) : outbox;
-    }
-    return new Ledger(outbox, ReceiptLog.EMPTY, senders, false);
+    return new Ledger(
+        backlog.without(PendingMessage::isReminder), ReceiptLog.EMPTY, senders, false);
+  }
+
+  /** Whether the outbox has a durable event. */
+  public boolean hasEvents() {
+    return backlog.countTo(Route.ToObservers.RECEIVER) > 0;
   }
 
   /** Whether the child's own termination can take effect. */

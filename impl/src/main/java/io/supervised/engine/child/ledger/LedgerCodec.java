@@ -19,9 +19,13 @@ final class LedgerCodec {
   /** Adds {@link #CRON_REMINDER}. Written only if the record or its page has one. */
   private static final int FORMAT_3 = 3;
 
+  /** Adds {@link #EVENT}. Written only if the record or its page has one. */
+  private static final int FORMAT_4 = 4;
+
   private static final int MESSAGE = 0;
   private static final int REMINDER = 1;
   private static final int CRON_REMINDER = 2;
+  private static final int EVENT = 3;
 
   private static final List<Attempts.Status> STATUSES =
       List.of(Attempts.Status.IN_DOUBT, Attempts.Status.NOT_APPLIED, Attempts.Status.UNDELIVERABLE);
@@ -40,15 +44,12 @@ final class LedgerCodec {
   static byte[] write(Ledger ledger) {
     BacklogPage page = ledger.backlog().page();
     List<PendingMessage> changed = ledger.backlog().changed();
-    boolean cron = (page != null && page.hasCronRule())
-        || changed.stream().anyMatch(PendingMessage::hasCronRule);
-    boolean extended = cron
-        || page != null
-        || ledger.terminating()
-        || changed.stream().anyMatch(each -> each.attempts().status() != statusIn1(each.route()));
+    int own = Math.max(formatOf(changed), ledger.terminating() ? FORMAT_2 : FORMAT_1);
+    int format = page == null ? own : Math.max(own, Math.max(FORMAT_2, page.format()));
+    boolean extended = format > FORMAT_1;
     return WireOutput.encode(out -> {
       ledger.work().write(out);
-      out.writeByte(cron ? FORMAT_3 : extended ? FORMAT_2 : FORMAT_1);
+      out.writeByte(format);
       if (extended) {
         out.writeBoolean(ledger.terminating());
         out.writeLong(page == null ? 0 : page.id());
@@ -65,6 +66,21 @@ final class LedgerCodec {
       out.writeLong(page.id());
       write(page.content().all(), true, out);
     });
+  }
+
+  /** The lowest format that can express these entries. */
+  static int formatOf(List<PendingMessage> entries) {
+    int format = FORMAT_1;
+    for (PendingMessage entry : entries) {
+      if (entry.isEvent()) {
+        return FORMAT_4;
+      } else if (entry.route() instanceof Route.ToSelf self && self.cron() != null) {
+        format = FORMAT_3;
+      } else if (entry.attempts().status() != statusIn1(entry.route())) {
+        format = Math.max(format, FORMAT_2);
+      }
+    }
+    return format;
   }
 
   /** Format 1 does not record whether an attempt of a message may have been applied. */
@@ -98,6 +114,9 @@ final class LedgerCodec {
       out.writeUTF(other.child());
       out.writeLong(other.type());
       out.writeAll(other.context(), out::writeText);
+    } else if (message.route() instanceof Route.ToObservers event) {
+      out.writeByte(EVENT);
+      out.writeAll(event.tags(), out::writeText);
     }
     out.writeLong(message.time());
     out.writeUTF(message.type());
@@ -126,7 +145,7 @@ final class LedgerCodec {
       int format = in.readUnsignedByte();
       if (format == FORMAT_1) {
         return new Ledger(addTo(Backlog.EMPTY, false, in), log(in), log(in), false);
-      } else if (format != FORMAT_2 && format != FORMAT_3) {
+      } else if (format < FORMAT_2 || format > FORMAT_4) {
         throw new StreamCorruptedException("ledger format " + format);
       }
       boolean terminating = in.readBoolean();
@@ -194,6 +213,7 @@ final class LedgerCodec {
       case REMINDER -> new Route.ToSelf(in.readUTF(), in.readLong());
       case CRON_REMINDER ->
         new Route.ToSelf(in.readUTF(), in.readLong(), new CronRule(in.readUTF(), in.readUTF()));
+      case EVENT -> new Route.ToObservers(List.copyOf(in.readList(in::readText)));
       default -> throw new StreamCorruptedException("route " + kind);
     };
   }

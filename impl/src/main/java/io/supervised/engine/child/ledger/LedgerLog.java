@@ -348,4 +348,23 @@ public interface LedgerLog extends BasicLogger {
       value =
           "The stored exception of a keyed call is damaged. Read the child's state to learn the outcome")
   String damagedException();
+
+  @Message(
+      id = 7820,
+      value =
+          "The @Durable event %s has no observer on this node. Add a method with @Observes @Durable to a bean that is not supervised,"
+              + " or discard the event if it is parked")
+  IllegalStateException noObserver(String type);
+
+  @Message(
+      id = 7821,
+      value =
+          "The @Durable event %s was not fired by a child, so there is no state to commit it with. Fire it in a supervised bean")
+  IllegalStateException eventOutsideChild(String type);
+
+  @Message(
+      id = 7822,
+      value = "The @Durable event %s cannot be fired before the cluster has reached format level 4."
+          + " Finish the upgrade of all nodes, and then repeat the call")
+  SupervisedException eventBeforeUpgrade(String type);
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reminder, or a message in the outbox.
+ * A reminder, or a message or durable event in the outbox.
  *
  * @param time when a reminder is due or a message was sent, in epoch milliseconds
  * @param payload as written by {@link StoredValues}; not to be changed
@@ -21,6 +21,10 @@ public record PendingMessage(
     return route instanceof Route.ToSelf;
   }
 
+  public boolean isEvent() {
+    return route instanceof Route.ToObservers;
+  }
+
   public static String labelOfReminder(String name) {
     return "reminder:" + name;
   }
@@ -29,11 +33,19 @@ public record PendingMessage(
   public String label() {
     return route instanceof Route.ToSelf self
         ? labelOfReminder(self.name())
-        : "message:" + Long.toHexString(id.stream().getMostSignificantBits()) + "-" + id.sequence();
+        : kind() + ":" + Long.toHexString(id.stream().getMostSignificantBits()) + "-"
+            + id.sequence();
+  }
+
+  private String kind() {
+    return isReminder() ? "reminder" : isEvent() ? "event" : "message";
   }
 
   /** Empty for a reminder. */
   public String receiver() {
+    if (isEvent()) {
+      return Route.ToObservers.RECEIVER;
+    }
     return route instanceof Route.ToChild other ? other.child() : "";
   }
 
@@ -103,10 +115,6 @@ public record PendingMessage(
     return route instanceof Route.ToSelf self ? self.fixedRate() : 0;
   }
 
-  boolean hasCronRule() {
-    return route instanceof Route.ToSelf self && self.cron() != null;
-  }
-
   public PendingMessage with(Attempts next) {
     return new PendingMessage(id, route, time, type, payload, next);
   }
@@ -120,7 +128,7 @@ public record PendingMessage(
     return new PendingMessage(
         id,
         route,
-        isReminder() ? time : now,
+        isReminder() || isEvent() ? time : now,
         type,
         payload,
         Attempts.startingAt(isQueued() ? Attempts.RELEASED : now, attempts.status()));
@@ -145,7 +153,7 @@ public record PendingMessage(
   PendingDelivery describe() {
     return new PendingDelivery(
         label(),
-        isReminder() ? "reminder" : "message",
+        kind(),
         receiver(),
         type,
         Instant.ofEpochMilli(attempts.isParked() ? time : Math.max(time, attempts.next())),

@@ -71,6 +71,20 @@ public sealed interface Route {
     }
   }
 
+  /**
+   * A durable event, for the observers on the node that runs its sender.
+   *
+   * @param tags what selects its observers, besides its class
+   */
+  record ToObservers(List<String> tags) implements Route {
+
+    /** The receiver of all events, so that they share one queue. No child can have this name. */
+    public static final String RECEIVER = "(observers)";
+
+    /** The format level of this route. */
+    public static final int LEVEL = 4;
+  }
+
   /** A child reference that can receive reliable messages. */
   interface Receiver {
     /** Throws {@link IllegalArgumentException} if the child does not accept the message. */

@@ -186,6 +186,10 @@ public final class StoredValues {
     return AsyncTypes.isAsync(type.raw()) ? type.argument(0) : type;
   }
 
+  public Object readEvent(byte[] stored) {
+    return read(stored, DeclaredType.ANY, "event");
+  }
+
   /** Reads a message for a {@code @Receive} method of the bean. */
   public Object readMessage(byte[] stored) {
     return readMessage(stored, receivers);

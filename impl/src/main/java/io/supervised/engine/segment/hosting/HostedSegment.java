@@ -2,6 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.EntityLife;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.Presence;
 import io.supervised.engine.child.StateOperations;
@@ -190,6 +191,30 @@ public final class HostedSegment implements SegmentChildren {
   @Override
   public Optional<Presence> presence(String child, Token token) {
     return host.children().find(child, token).map(live -> live.life().presence());
+  }
+
+  @Override
+  public boolean deliversEvents(String child) {
+    return !host.children().deliveries().observers().all().isEmpty()
+        && host.children().problems().startFailure(child).isEmpty();
+  }
+
+  @Override
+  public boolean hasEvents(String child) {
+    return host.children().find(child).filter(live -> live.life().hasEvents()).isPresent();
+  }
+
+  @Override
+  public Optional<CompletionStage<Boolean>> terminateAfterEvents(
+      String child, Token token, boolean awaited) {
+    EntityLife life = host.children().find(child, token).map(LiveChild::life).orElse(null);
+    if (life == null) { // the report of its end is on its way
+      return Optional.of(CompletableFuture.completedStage(false));
+    }
+    return life.closeForEvents()
+        ? Optional.empty()
+        : Optional.of(life.terminateAfterEvents(awaited)
+            .handleAsync((done, failure) -> failure == null && done, host.threads()::execute));
   }
 
   @Override

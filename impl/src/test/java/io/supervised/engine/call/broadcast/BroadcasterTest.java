@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.call.broadcast.EventQueue.Entry;
 import io.supervised.engine.call.broadcast.Subscriptions.Observer;
+import io.supervised.engine.child.DurableObservers;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
@@ -28,8 +29,8 @@ class BroadcasterTest {
   private final Codec codec =
       new Codec(AllowList.of(List.of(), List.of()), loader, 1_000, References.NONE);
   private final List<Object> seen = new CopyOnWriteArrayList<>();
-  private final Subscriptions subscriptions =
-      new Subscriptions(List.of(new Observer("bean", Set.of("b", "a"), seen::add)), Set.of());
+  private final Subscriptions subscriptions = new Subscriptions(
+      List.of(new Observer("bean", Set.of("b", "a"), seen::add)), Set.of(), DurableObservers.NONE);
   private final Broadcaster receiver =
       new Broadcaster(subscriptions, codec, (to, frame) -> false, () -> null, "test", loader);
 

@@ -223,6 +223,21 @@ class BacklogTest {
             texts(List.of(cronReminder(), reminder(2, "once"), message(3, "a", Status.IN_DOUBT))));
   }
 
+  private static PendingMessage event() {
+    return entry(4, new Route.ToObservers(List.of("@Express()")), Status.NOT_APPLIED);
+  }
+
+  @Test
+  void format_4_is_written_while_the_record_or_its_page_has_a_durable_event() {
+    Backlog backlog = Backlog.EMPTY.put(cronReminder()).put(event());
+
+    for (Backlog each : List.of(backlog, backlog.basedOn(BacklogPage.of(backlog)))) {
+      assertThat(LedgerSection.of(recordOf(each))[FORMAT_OFFSET]).isEqualTo((byte) 4);
+    }
+    assertThat(LedgerSection.of(recordOf(backlog.remove(event().label())))[FORMAT_OFFSET])
+        .isEqualTo((byte) 3);
+  }
+
   /** The engine alone has no cron library. */
   @Test
   void a_cron_reminder_that_cannot_be_evaluated_fails_and_stays_parked() {

@@ -1,5 +1,13 @@
 package io.supervised.tck.quarkus;
 
+import jakarta.enterprise.event.Event;
+import io.supervised.event.EventDelivery;
+import io.supervised.event.Durable;
+import io.supervised.DeliveryPolicy;
+import io.supervised.SupervisedEntity;
+import io.supervised.ReadOnly;
+import io.supervised.Keep;
+import io.supervised.Entities;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -65,6 +73,46 @@ class ObserversTest {
     }
   }
 
+  public record Booked(int number) {}
+
+  @SupervisedEntity
+  @DeliveryPolicy(backoff = "10ms")
+  public static class Journal {
+    @Inject
+    @Durable
+    Event<Booked> booked;
+
+    @Keep
+    int bookings;
+
+    public void book() {
+      booked.fire(new Booked(++bookings));
+    }
+
+    @ReadOnly
+    public int bookings() {
+      return bookings;
+    }
+  }
+
+  @Singleton
+  public static class Auditor {
+    final List<String> attempts = new CopyOnWriteArrayList<>();
+
+    void audit(@Observes @Durable Booked event, EventDelivery delivery) {
+      attempts.add(event.number() + " " + delivery.id());
+      if (attempts.size() == 1) {
+        throw new IllegalStateException("expected by the test");
+      }
+    }
+  }
+
+  @Inject
+  Entities<Journal> journals;
+
+  @Inject
+  Auditor auditor;
+
   @Inject
   Supervisor supervisor;
 
@@ -86,5 +134,15 @@ class ObserversTest {
                   List.of(watch.local, watch.async, watch.anywhere, one.started(), other.started()))
               .allSatisfy(names -> assertThat(names).contains(name).containsOnlyOnce("first")));
     }
+  }
+
+  @Test
+  void a_durable_event_is_repeated_with_its_id_while_a_caller_awaits_the_change() {
+    var booked = journals.child(1).await(Journal::bookings, count -> count == 1, Duration.ofMinutes(1));
+    journals.get(1).book();
+
+    assertThat(booked).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
+    await().atMost(Duration.ofMinutes(1)).until(() -> auditor.attempts.size() == 2);
+    assertThat(auditor.attempts.get(1)).startsWith("1 ").isEqualTo(auditor.attempts.get(0));
   }
 }

@@ -1,0 +1,80 @@
+package io.supervised.engine.segment;
+
+import io.supervised.engine.child.Presence;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Turns the termination of a child that has undelivered durable events into the child's own, because a tombstone would delete them with its state.
+ * Each method returns empty if the child can be terminated at once. Not thread-safe.
+ *
+ * @param stopped as for {@link Registrar#terminate}
+ */
+record DeferredTermination(
+    SegmentSupervisor segment, String child, UUID operation, boolean stopped) {
+
+  /** Usually the events are delivered by then, and the reply finds the child gone. */
+  private static final long WAIT_FOR_END_MILLIS = 1_000;
+
+  /** Only an activation can tell whether the messages that the entry counts are events. */
+  Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
+    if (entry.work().messages() == 0 || !segment.context().children().deliversEvents(child)) {
+      return Optional.empty();
+    }
+    var unused = new SegmentPassivation(segment).wake(child);
+    return Optional.of(Reply.unsettled());
+  }
+
+  Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
+    Activation activation = controller.activation();
+    if (!segment.context().children().deliversEvents(child) || controller.isGivenUp()) {
+      return Optional.empty();
+    } else if (activation.active().isEmpty()) {
+      boolean mayHaveEvents =
+          activation.isRunning() ? stopped : activation.work().messages() > 0;
+      return mayHaveEvents ? Optional.of(Reply.unsettled()) : Optional.empty();
+    }
+    Presence presence = controller.presence();
+    if (presence == Presence.ENDED && segment.context().children().hasEvents(child)) {
+      return Optional.of(Reply.of(Kind.ABSENT).now());
+    } else if (presence == Presence.ENDING
+        || !controller.endingBy().equals(DesiredState.NO_OPERATION)) {
+      return Optional.of(Reply.unsettled());
+    }
+    UUID startId = controller.entry().desired().startId();
+    return segment
+        .context()
+        .children()
+        .terminateAfterEvents(child, activation.lastToken(), !stopped)
+        .map(committed -> {
+          controller.endingBy(operation);
+          return committed.thenCompose(done -> conclude(controller, startId, done));
+        });
+  }
+
+  private CompletionStage<Reply> conclude(
+      ChildController controller, UUID startId, boolean committed) {
+    controller.endingBy(DesiredState.NO_OPERATION);
+    if (!committed
+        || !segment.mayDecide()
+        || segment.controller(child) != controller
+        || !controller.isWanted()
+        || !controller.entry().desired().startId().equals(startId)) {
+      return Reply
+          .unsettled(); // if the child has ended meanwhile, its tombstone answers the repetition
+    }
+    CompletionStage<Reply> recorded =
+        segment.decide(child, name -> name.recordTermination(operation));
+    CompletionStage<Reply> ended = controller.replyWhenReplicated(Reply.of(Kind.DONE), stopped);
+    return recorded.thenCompose(reply -> ended
+        .toCompletableFuture()
+        .copy()
+        .completeOnTimeout(reply, WAIT_FOR_END_MILLIS, TimeUnit.MILLISECONDS));
+  }
+}
