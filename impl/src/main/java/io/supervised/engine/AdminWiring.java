@@ -12,6 +12,7 @@ import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.LossRoute;
 import io.supervised.engine.admin.MetricRoutes;
 import io.supervised.engine.admin.RecentEvents;
+import io.supervised.engine.admin.SearchRoute;
 import io.supervised.engine.admin.StateRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
@@ -77,6 +78,7 @@ final class AdminWiring {
             plan.beans(),
             configuration.supervisors().keySet())
         .addTo(routes);
+    new SearchRoute(node).addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",

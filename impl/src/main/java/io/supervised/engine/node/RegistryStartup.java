@@ -8,6 +8,7 @@ import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.Member;
+import io.supervised.engine.node.query.TableScan;
 import io.supervised.engine.node.recovery.RejoinGuard;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
@@ -100,6 +101,7 @@ final class RegistryStartup {
 
   private void restore(Store store) throws InterruptedException {
     Cluster cluster = parts.connections.cluster();
+    store.indexValuesOf(TableScan.types(parts));
     progress.begin("loading its store, and has read %d entries", store::progress);
     Restored restored = new StoreRecovery(
             store,

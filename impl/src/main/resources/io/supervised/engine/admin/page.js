@@ -228,12 +228,21 @@ async function showEntityTypes() {
 /** Read on request and not polled, because the count reads all entities. */
 async function showEntities(from) {
   const type = byId('entity-type').value;
-  const page = type ? await get('entities/' + encodeURIComponent(type), from ? {from} : {}) : {entities: []};
+  const conditions = byId('entity-search').elements.where.value.split(';').map(text => text.trim()).filter(Boolean);
+  const query = {...from && {from}, ...Object.fromEntries(conditions.map((text, at) => ['where' + (at + 1), text]))};
+  const search = conditions.length > 0;
+  const page = type
+    ? await get('entities/' + encodeURIComponent(type) + (search ? '/search' : ''), query)
+      .catch(failed => search && failed.status ? {entities: [], error: failed.message} : Promise.reject(failed))
+    : {entities: []};
   if (type === byId('entity-type').value) {
-    if (!from) {
+    if (search) {
+      note('entity-count', page.error ?? (page.entities.length ? 'Matches, ordered by id' : 'No entity matches'));
+    } else if (!from) {
       note('entity-count', type && `Total: ${count(page.count)}, in no particular order`);
     }
-    fill('entities', [['Id', row => row.id, 'long'], CHILD_COLUMN, ['Status', row => childStatus(row.state)]], page.entities);
+    const values = Object.keys(page.entities[0]?.values ?? {}).map(field => [field, row => [row.values[field] ?? ''].flat().join(', '), 'long']);
+    fill('entities', [['Id', row => row.id, 'long'], CHILD_COLUMN, ...search ? values : [['Status', row => childStatus(row.state)]]], page.entities);
     const turn = (text, cursor) => link(text, () => attempt(() => showEntities(cursor)));
     byId('entity-pages').replaceChildren(...type ? [turn(from ? 'First page' : 'Refresh')] : [], ...page.more ? [' · ', turn('Next page', page.next)] : []);
   }
@@ -295,6 +304,10 @@ byId('search').addEventListener('submit', event => {
 });
 filter.addEventListener('input', () => attempt(showChildren));
 byId('entity-type').addEventListener('input', () => attempt(showEntities));
+byId('entity-search').addEventListener('submit', event => {
+  event.preventDefault();
+  attempt(showEntities);
+});
 byId('configured').addEventListener('toggle', () => attempt(showSettings));
 
 const FAST = [showStatus, showEvents, refreshChild];

@@ -1,5 +1,8 @@
 package io.supervised.engine.admin.cli;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -176,10 +179,31 @@ final class ClusterReports {
     @Nullable
     String from;
 
+    @Option(
+        names = "--where",
+        paramLabel = "CONDITION",
+        description =
+            "A condition on an indexed field: f=v, f<v, f>v, f^=prefix, or !f for null. Can be repeated. Needs the token.")
+    List<String> conditions = new ArrayList<>();
+
+    @Option(
+        names = "--order",
+        paramLabel = "FIELD",
+        description = "Order by an indexed field; --order=-f descends. Needs the token.")
+    @Nullable
+    String order;
+
     @Override
     int report() {
       Target target =
           type == null ? Target.of("api", "entities") : Target.of("api", "entities", type);
+      if (order != null || !conditions.isEmpty()) {
+        target =
+            Target.of("api", "entities", Objects.toString(type, ""), "search").with("order", order);
+        for (int at = 0; at < conditions.size(); at++) {
+          target = target.with("where" + (at + 1), conditions.get(at));
+        }
+      }
       return print(client().get(target.with("limit", limit).with("from", from)));
     }
   }

@@ -26,9 +26,17 @@ final class ScriptCommands {
         description = "Print the SQL that indexes the store's table of an earlier release.")
     boolean upgrade;
 
+    @Option(
+        names = "--queries",
+        description = "Print only the SQL that @Indexed fields add to the store's tables.")
+    boolean queries;
+
     @Override
     public Integer call() {
-      if (upgrade) {
+      if (queries) {
+        return print(
+            "-- The nodes can keep running.\n" + EntryIndexes.scriptForQueries(dialect, true));
+      } else if (upgrade) {
         return print(
             "-- Run each statement in a transaction of its own. The nodes can keep running.\n"
                 + "-- If a statement fails because it has waited a second for a lock, continue with it later.\n"
@@ -43,6 +51,11 @@ final class ScriptCommands {
         role.tables().forEach(table -> script.append(table.script(dialect)));
         if (role == DatabaseRole.STORE) {
           script.append(EntryIndexes.script(dialect, false));
+          if (dialect.hasIndexTable()) {
+            script
+                .append("\n-- Only for entities with @Indexed fields\n")
+                .append(EntryIndexes.scriptForQueries(dialect, false));
+          }
         }
       }
       return print(script.toString());

@@ -14,18 +14,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Gives the transactions on a borrowed connection the isolation level READ COMMITTED, and has the server end one that stays idle, so that a frozen
  * node does not keep its locks. Closing restores the session. Not thread-safe.
  */
-final class BoundedTransactions implements AutoCloseable {
+public final class BoundedTransactions implements AutoCloseable {
 
   private final Connection connection;
   private int previousIsolation = Connection.TRANSACTION_READ_COMMITTED;
   private long previousTimeout = -1;
 
-  BoundedTransactions(Connection connection) {
+  public BoundedTransactions(Connection connection) {
     this.connection = connection;
   }
 
   /** Returns the connection to work with. No transaction may be open. */
-  Connection begin(Duration maxIdle) throws SQLException {
+  public Connection begin(Duration maxIdle) throws SQLException {
     Dialect product = Dialect.of(connection);
     if (product == Dialect.POSTGRESQL) {
       // behind PgBouncer, a setting of the session would reach other clients

@@ -61,6 +61,16 @@ public enum Dialect {
     return this == ORACLE ? "NLSSORT(" + text + ", 'NLS_SORT=BINARY')" : text;
   }
 
+  /** Whether queries of entities use {@link Tables#INDEX}. */
+  public boolean hasIndexTable() {
+    return this == POSTGRESQL || this == MARIADB || this == MYSQL || this == H2;
+  }
+
+  /** The type of bytes that can be part of a key. */
+  String keyType(int length) {
+    return this == POSTGRESQL ? bytesType : "VARBINARY(" + length + ")";
+  }
+
   String bytesType() {
     return bytesType;
   }

@@ -47,6 +47,11 @@ public final class EntryIndexes {
       new Index("supervised_entry_bean", "bean_hash, supervisor_hash, type_hash"),
       new Index("supervised_entry_round", "round_no"));
 
+  /** Finds the states that lack terms in {@link Tables#INDEX}. On other databases than PostgreSQL, the index by bean has the states. */
+  private static final String OF_STATES =
+      "CREATE INDEX %ssupervised_entry_states ON supervised_entry"
+          + " (cluster_name, status, bean_hash, supervisor_hash) WHERE status = 2";
+
   /** The error codes of the editions that cannot build an index online. */
   private static final Map<Dialect, Integer> NO_ONLINE_BUILD =
       Map.of(Dialect.ORACLE, 439, Dialect.SQLSERVER, 1712);
@@ -62,6 +67,23 @@ public final class EntryIndexes {
                 ? BriefLockWait.script(dialect, ddl)
                 : ddl + ";\n")
             .collect(Collectors.joining());
+  }
+
+  /** The statements that only applications with indexed fields need; {@code online} as for {@link #script}. */
+  public static String scriptForQueries(Dialect dialect, boolean online) {
+    return (dialect.hasIndexTable() ? Tables.INDEX.script(dialect) : "")
+        + (dialect == Dialect.POSTGRESQL
+            ? OF_STATES.formatted(online ? "CONCURRENTLY " : "") + ";\n"
+            : "");
+  }
+
+  /** Creates the index of {@link #scriptForQueries} if it is missing. */
+  public static void createForQueries(Connection connection) throws SQLException {
+    if (Dialect.of(connection) == Dialect.POSTGRESQL
+        && !usable(connection, Dialect.POSTGRESQL).contains("supervised_entry_states")) {
+      execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS supervised_entry_states");
+      execute(connection, OF_STATES.formatted("CONCURRENTLY "));
+    }
   }
 
   /** A concurrent build of PostgreSQL waits for all older transactions, but no write queues behind it. A timeout would only discard its work. */

@@ -20,6 +20,18 @@ public final class Tables {
               EntryIndexes.COLUMNS.stream())
           .toList());
 
+  /** Only applications with indexed fields need it. */
+  public static final TableDefinition INDEX = new TableDefinition(
+      "supervised_index",
+      "SELECT state_id, term, entity_id, entry_id FROM supervised_index WHERE state_id = ''",
+      dialect -> List.of(
+          "state_id VARCHAR(64)" + dialect.exactCollation() + " NOT NULL",
+          "term " + dialect.keyType(600) + " NOT NULL",
+          "entity_id " + dialect.keyType(1_200) + " NOT NULL",
+          "entry_id VARCHAR(64)" + dialect.exactCollation() + " NOT NULL",
+          "PRIMARY KEY (state_id, term)",
+          "UNIQUE (term, entity_id, state_id)"));
+
   public static final TableDefinition NODES = new TableDefinition(
       "supervised_nodes",
       "SELECT node_id, host, port, beat, claims, ttl_millis FROM supervised_nodes"

@@ -5,7 +5,6 @@ import io.supervised.Keep;
 import io.supervised.Secret;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.index.IndexSchema;
@@ -108,18 +107,18 @@ public final class IndexedFields {
   }
 
   /**
-   * Decodes a state as an activation would, for fields that {@link IndexSchema#read} cannot read.
+   * Decodes a state without its ledger as an activation would, for fields that {@link IndexSchema#read} cannot read.
    *
    * @param wanted may be that of another release
    * @throws io.supervised.StateUnavailableException if this release cannot supply the values
    */
-  public IndexedValues decode(String child, IndexSchema wanted, Snapshot record, Codec codec) {
+  public IndexedValues decode(String child, IndexSchema wanted, Snapshot state, Codec codec) {
     try {
       if (wanted.migratesTo() > rules.version()) {
         throw new MismatchException("a node lacks the migration to version " + wanted.migratesTo());
       }
       Map<Integer, @Nullable Object> decoded =
-          new StateDecoder(rules, codec).decode(LedgerSection.strip(record)).values();
+          new StateDecoder(rules, codec).decode(state).values();
       @Nullable Object[] values = new Object[wanted.fields().size()];
       for (int field = 0; field < values.length; field++) {
         int at = wanted.fields().get(field).indexIn(rules.schema().root());

@@ -7,6 +7,7 @@ import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
@@ -82,4 +83,28 @@ public interface QueryLog extends BasicLogger {
       value =
           "This node lacks the bean of entity type '%s', and cannot query it. Run the query on a node that has the bean")
   IllegalStateException noBean(String type);
+
+  @Message(
+      id = 7720,
+      value =
+          "An index of the entities '%s' is being built, and has %d of %d states. Repeat the query later")
+  StateUnavailableException indexIncomplete(String prefix, long indexed, long total);
+
+  @Message(
+      id = 7713,
+      value = "Cannot query table supervised_index: %s. Check the database, and repeat the query")
+  StateUnavailableException indexUnavailable(String reason);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7714,
+      value =
+          "Cannot create the index supervised_entry_states: %s. Each query of entities reads the whole table until it exists. Create it with the statement that 'supervised schema postgresql --queries' prints")
+  void statesNotIndexed(String reason);
+
+  @Message(
+      id = 7715,
+      value =
+          "The condition '%s' is invalid. Write field=value, field<value, field>value, field^=prefix, or !field for null")
+  IllegalArgumentException invalidCondition(String condition);
 }

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,12 +121,17 @@ public final class Query implements EntityQuery {
   @Override
   public <R extends Record> QueryPage<R> page(Class<R> row, @Nullable String cursor, int limit) {
     RowType<R> type = new RowType<>(row, source);
+    return page(type.columns(), cursor, limit, type::create);
+  }
+
+  <R> QueryPage<R> page(
+      List<Integer> columns, @Nullable String cursor, int limit, Function<Match, R> row) {
     if (limit < 1 || limit > MAX_SIZE) {
       throw QueryLog.LOG.outOfRange("page size", limit, 1, MAX_SIZE);
     }
-    List<Match> found = first(type.columns(), cursor == null ? null : position(cursor), limit + 1);
+    List<Match> found = first(columns, cursor == null ? null : position(cursor), limit + 1);
     return new QueryPage<>(
-        found.stream().limit(limit).map(type::create).toList(),
+        found.stream().limit(limit).map(row).toList(),
         found.size() > limit
             ? Optional.of(cursor(found.get(limit - 1).position()))
             : Optional.empty());
@@ -161,7 +167,8 @@ public final class Query implements EntityQuery {
     List<Condition> parts =
         new ArrayList<>(QueryField.named(orderName(), source).inDeclaredOrder());
     if (order.descending()) {
-      Collections.reverse(parts);
+      Collections.reverse(
+          parts.subList(0, parts.size() - 1)); // the last part is slow, and nearly always empty
     }
     List<Match> found = new ArrayList<>();
     Position from = after;

@@ -11,12 +11,18 @@ import io.supervised.engine.codec.index.Selection.Order;
 import io.supervised.engine.codec.index.Selection.Window;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.registry.store.IndexTable;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.SegmentMatches;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.engine.segment.hosting.StoredEntities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the selections of one entity type. Thread-safe.
@@ -27,6 +33,22 @@ import java.util.function.Supplier;
 public record QuerySource(
     SupervisedBean bean, String prefix, Supplier<Node> node, Optional<Duration> deadline) {
 
+  /** Visits the prefix and the bean of each entity type with indexed fields, in each supervisor. */
+  public static void forEachIndexedType(
+      NodeWiring parts, BiConsumer<String, SupervisedBean> action) {
+    SupervisorScope unnamed =
+        SupervisorScope.unnamed(parts.configuration.supervisors().keySet());
+    for (SupervisedBean bean : parts.plan.beans()) {
+      if (bean.state()
+          .filter(rules -> !rules.indexed().schema().fields().isEmpty())
+          .isPresent()) {
+        Stream.concat(Stream.of(unnamed), unnamed.supervisors().stream().map(unnamed::named))
+            .forEach(scope ->
+                action.accept(scope.prefix() + bean.entity().orElseThrow().prefix(), bean));
+      }
+    }
+  }
+
   IndexedFields fields() {
     return bean.state().orElseThrow().indexed();
   }
@@ -36,15 +58,22 @@ public record QuerySource(
       List<Condition> conditions, Order order, List<Integer> columns, Window window) {
     BlockingGuard.check("query");
     Node running = node.get();
-    if (!running.directory().formats().allows(Registrar.LOOKUP_LEVEL)) {
-      throw QueryLog.LOG.tooEarly(prefix);
-    }
     NodeWiring parts = running.parts();
     Selection selection = new Selection(
         prefix, BeanNames.all(bean), fields().schema(), conditions, order, columns, window);
+    Duration limit = deadline.orElse(parts.configuration.calls().deadline());
+    Optional<IndexTable> table = parts
+        .configuration
+        .cluster()
+        .store()
+        .flatMap(Store::index)
+        .filter(index -> index.covers(prefix));
+    if (table.isPresent()) {
+      return TableScan.run(selection, table.get(), new StoredEntities(parts.segments), limit);
+    } else if (!running.directory().formats().allows(Registrar.LOOKUP_LEVEL)) {
+      throw QueryLog.LOG.tooEarly(prefix);
+    }
     return new HolderScan(selection, parts.registrars)
-        .run(
-            parts.configuration.cluster().segments(),
-            deadline.orElse(parts.configuration.calls().deadline()));
+        .run(parts.configuration.cluster().segments(), limit);
   }
 }

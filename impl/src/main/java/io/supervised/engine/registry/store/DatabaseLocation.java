@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store;
 import io.supervised.StartupException;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryArchive;
@@ -142,6 +143,13 @@ final class DatabaseLocation implements StoreLocation {
           timeline,
           migration,
           writes);
+    }
+
+    /** Empty if the database is not supported. */
+    Optional<IndexTable> index(EntryArchive archive, List<IndexedType> types) {
+      IndexTable index = new IndexTable(
+          table, new TransactionRunner(dataSource, Tables.INDEX), archive, limit, types);
+      return starting(index::open) ? Optional.of(index) : Optional.empty();
     }
 
     private boolean skipsArchivedRows() {

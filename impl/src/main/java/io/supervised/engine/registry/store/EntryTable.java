@@ -7,14 +7,13 @@ import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.base.jdbc.TableDefinition;
 import io.supervised.engine.base.jdbc.Tables;
+import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import io.supervised.engine.registry.store.RowIndex.Column;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +60,7 @@ final class EntryTable {
   private static final String MARKER_NEWNESS = "indexed";
 
   private static final int FETCH_SIZE = 64;
+  private static final int SHA256_BYTES = 32;
   private static final int HEADER = 3 * Integer.BYTES;
 
   /** A power of two below Oracle's limit of 1,000 values in a list. */
@@ -71,6 +70,7 @@ final class EntryTable {
   private final String markerId;
   private volatile @Nullable ToIntFunction<String> segmentOfKey;
   private volatile boolean hasColumns;
+  private volatile @Nullable IndexWriter terms;
 
   EntryTable(Origin origin) {
     this.origin = origin;
@@ -84,6 +84,15 @@ final class EntryTable {
   /** Makes writes fill the columns of {@link RowIndex}, whenever {@link #detectColumns} has found them. */
   void indexBy(ToIntFunction<String> segments) {
     segmentOfKey = segments;
+  }
+
+  void writeTermsWith(@Nullable IndexWriter writer) {
+    terms = writer;
+  }
+
+  /** Present if writes maintain the {@link IndexTable}. */
+  Optional<IndexWriter> terms() {
+    return Optional.ofNullable(terms).filter(any -> isIndexing());
   }
 
   /** The key of the {@linkplain TombstoneHorizon#RESIDENT_NAME second horizon} that applies to a child; empty if it is placed. */
@@ -107,7 +116,7 @@ final class EntryTable {
     return !hasColumns && segmentOfKey != null;
   }
 
-  private boolean isIndexing() {
+  boolean isIndexing() {
     return hasColumns && segmentOfKey != null;
   }
 
@@ -252,8 +261,22 @@ final class EntryTable {
     }
   }
 
-  /** A change with the values of its columns. */
-  record Row(String id, String newness, EntryChange change) {}
+  /**
+   * A change with the values of its columns.
+   *
+   * @param terms null unless it is a state, and the application has indexed fields
+   * @param changesTerms whether the index table may have other terms
+   */
+  record Row(
+      String id,
+      String newness,
+      EntryChange change,
+      @Nullable StateTerms terms,
+      boolean changesTerms) {
+    Row(String id, String newness, EntryChange change) {
+      this(id, newness, change, null, false);
+    }
+  }
 
   Row row(EntryChange change) {
     return new Row(id(change.key()), EntryCodec.newness(change.entry()), change);
@@ -277,12 +300,7 @@ final class EntryTable {
   }
 
   static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException impossible) { // every JDK has it
-      throw new IllegalStateException(impossible);
-    }
+    return IndexKeys.hash(text, SHA256_BYTES);
   }
 
   /** The stored newness, by id, of those rows that exist. */
@@ -316,17 +334,19 @@ final class EntryTable {
   static void byId(
       Connection connection, String columns, List<String> ids, String suffix, RowAction action)
       throws SQLException {
+    byKey(connection, "SELECT " + columns + " FROM supervised_entry WHERE id", ids, suffix, action);
+  }
+
+  /** Runs a query that ends with a column, for some values of that column. */
+  static void byKey(
+      Connection connection, String select, List<String> ids, String suffix, RowAction action)
+      throws SQLException {
     for (int from = 0; from < ids.size(); from += IDS_PER_QUERY) {
       List<String> some =
           new ArrayList<>(ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY)));
       int padded = Integer.highestOneBit(2 * some.size() - 1); // few distinct statements to cache
       some.addAll(Collections.nCopies(padded - some.size(), some.get(0)));
-      query(
-          connection,
-          "SELECT " + columns + " FROM supervised_entry WHERE id IN (?" + ", ?".repeat(padded - 1)
-              + ")" + suffix,
-          some,
-          action);
+      query(connection, select + " IN (?" + ", ?".repeat(padded - 1) + ")" + suffix, some, action);
     }
   }
 
@@ -458,14 +478,15 @@ final class EntryTable {
     connection.commit();
   }
 
-  private static boolean batch(
-      Connection connection, String sql, List<Row> rows, Function<Row, List<?>> values)
+  /** Returns whether the driver reports that each execution has changed one row. */
+  static <R> boolean batch(
+      Connection connection, String sql, List<R> rows, Function<R, List<?>> values)
       throws SQLException {
     if (rows.isEmpty()) {
       return true;
     }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (Row row : rows) {
+      for (R row : rows) {
         bind(statement, values.apply(row));
         statement.addBatch();
       }

@@ -107,7 +107,11 @@ final class MariaDbStatements extends RowStatements {
             Long.toString(ThreadLocalRandom.current().nextLong())));
     return 1
         == execute(
-            "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND BINARY newness < ?",
+            "UPDATE supervised_entry SET newness = ?, content = ?"
+                + (table.isIndexing()
+                    ? ", " + StateTerms.TYPE + " = NULL, " + StateTerms.DEFINITION + " = NULL"
+                    : "")
+                + " WHERE id = ? AND BINARY newness < ?",
             List.of(row.newness(), table.content(row), row.id(), row.newness()));
   }
 

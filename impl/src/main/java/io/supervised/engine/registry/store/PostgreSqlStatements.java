@@ -1,6 +1,9 @@
 package io.supervised.engine.registry.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.registry.store.EntryTable.Row;
+import io.supervised.engine.registry.store.IndexSql.Sql;
 import io.supervised.engine.registry.store.RowIndex.Column;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -25,6 +28,16 @@ final class PostgreSqlStatements extends RowStatements {
   private static final String DELETE = "DELETE FROM supervised_entry WHERE id = ANY (?::text[])"
       + " AND id || newness = ANY (?::text[]) AND " + BRIEF_WAIT;
 
+  /** Adds to an upsert the terms of the rows that it writes. A term that is already stored is not written. */
+  private static final String WITH_TERMS = "WITH written AS (%s RETURNING id),"
+      + " wanted AS (SELECT * FROM unnest(?::text[], ?::bytea[], ?::bytea[], ?::text[]) t (state_id, term, entity_id, entry_id)),"
+      + " obsolete AS (DELETE FROM supervised_index"
+      + " WHERE state_id = ANY (ARRAY(SELECT id FROM written WHERE id = ANY (?::text[])))"
+      + " AND (state_id::text, term) NOT IN (SELECT state_id, term FROM wanted)),"
+      + " missing AS (INSERT INTO supervised_index (state_id, term, entity_id, entry_id)"
+      + " SELECT * FROM wanted WHERE state_id IN (SELECT id FROM written) ON CONFLICT (state_id, term) DO NOTHING)"
+      + " SELECT COUNT(*) FROM written";
+
   /** The column xmax names the transaction that has locked a row. */
   private static final String END_SESSION = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
       + " WHERE usename = session_user AND wait_event = 'ClientRead'"
@@ -34,9 +47,45 @@ final class PostgreSqlStatements extends RowStatements {
     super(table, connection);
   }
 
-  /** Unlike a join, this statement always uses the primary key, and locks the rows in the given order. */
   @Override
   boolean write(List<Row> rows, Map<String, String> expected) throws SQLException {
+    Sql upsert = upsert(rows, expected);
+    return execute(upsert.text(), upsert.values()) == rows.size();
+  }
+
+  @Override
+  boolean writeWithTerms(List<Row> rows, Map<String, String> expected) throws SQLException {
+    List<Row> changed = rows.stream().filter(Row::changesTerms).toList();
+    List<String> states = new ArrayList<>();
+    List<String> entries = new ArrayList<>();
+    List<byte[]> terms = new ArrayList<>();
+    List<byte[]> ids = new ArrayList<>();
+    for (Row row : changed) {
+      StateTerms state = requireNonNull(row.terms());
+      for (String term : state.terms()) {
+        states.add(row.id());
+        entries.add(state.entryId());
+        terms.add(StateTerms.bytes(term));
+        ids.add(StateTerms.bytes(state.idKey()));
+      }
+    }
+    Sql upsert = upsert(rows, expected);
+    List<Object> values = new ArrayList<>(upsert.values());
+    values.addAll(List.<Object>of(
+        states.toArray(String[]::new),
+        terms.toArray(byte[][]::new),
+        ids.toArray(byte[][]::new),
+        entries.toArray(String[]::new),
+        array(changed, Row::id)));
+    try (PreparedStatement statement =
+            connection.prepareStatement(WITH_TERMS.formatted(upsert.text()));
+        ResultSet written = bind(statement, values).executeQuery()) {
+      return written.next() && written.getInt(1) == rows.size();
+    }
+  }
+
+  /** Unlike a join, this statement always uses the primary key, and locks the rows in the given order. */
+  private Sql upsert(List<Row> rows, Map<String, String> expected) {
     List<Column> columns = table.columns();
     List<List<@Nullable Object>> cells =
         rows.stream().map(row -> table.values(row, columns)).toList();
@@ -69,7 +118,7 @@ final class PostgreSqlStatements extends RowStatements {
         + " AND (v.expected = '' OR (SELECT true FROM supervised_entry s WHERE s.id = v.id))"
         + " ON CONFLICT (id) DO UPDATE SET " + EntryTable.join(columns, "%1$s = excluded.%1$s")
         + " WHERE e.id || e.newness = ANY (?::text[])";
-    return execute(sql, values) == rows.size();
+    return new Sql(sql, values);
   }
 
   @Override

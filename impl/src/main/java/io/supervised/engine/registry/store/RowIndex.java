@@ -11,6 +11,7 @@ import java.sql.Types;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -57,12 +58,11 @@ final class RowIndex {
     String key = row.change().key();
     ChildEntry entry = decode(row.change()).orElse(null);
     if (RegistryKey.isState(key)) {
-      // the states of declared children and the nodes' own records have no start operation
-      boolean dependent = RegistryKey.isPage(key)
-          || (entry != null
-              && entry.desired() instanceof DesiredState.SavedState saved
-              && !saved.startId().equals(DesiredState.NO_OPERATION));
-      return unnamed(dependent ? DEPENDENT : RESIDENT, segment, null);
+      StateTerms terms = row.terms();
+      return terms == null || terms.type() == null
+          ? unnamed(isDependent(key, entry) ? DEPENDENT : RESIDENT, segment, null)
+          : Arrays.asList(
+              DEPENDENT, segment, null, terms.type(), terms.definition(), null, null, null);
     } else if (entry == null
         || !(entry.isPassivated() || entry.desired() instanceof DesiredState.Started)) {
       return unnamed(RESIDENT, segment, row.newness());
@@ -80,6 +80,19 @@ final class RowIndex {
         placed ? null : hashThrough(TYPE_END, key),
         !passivated || due == PendingWork.NEVER ? null : due,
         !passivated || placed ? null : entry.written().grant().round());
+  }
+
+  /** Whether a state has the status {@link #DEPENDENT}. The states of declared children and the nodes' own records have no start operation. */
+  static boolean isDependent(String key, @Nullable ChildEntry entry) {
+    return RegistryKey.isPage(key)
+        || (entry != null
+            && entry.desired() instanceof DesiredState.SavedState saved
+            && !saved.startId().equals(DesiredState.NO_OPERATION));
+  }
+
+  /** As {@link StateTerms#type}, for a name or the prefix of a type. */
+  static String typeHash(String name) {
+    return Objects.requireNonNullElse(hashThrough(TYPE_END, name), "-");
   }
 
   private static List<@Nullable Object> unnamed(int status, int segment, @Nullable String newness) {

@@ -1,10 +1,15 @@
 package io.supervised.engine.registry.store;
 
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.base.jdbc.BoundedTransactions;
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * commit by themselves, so that a node which freezes holds no lock, and that wait only briefly for a locked row.
  */
 sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
+
+  private static final Duration MAX_IDLE = Duration.ofSeconds(5);
 
   final EntryTable table;
   final Connection connection;
@@ -54,11 +61,49 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
     List<Row> deletes = rows.stream()
         .filter(row -> row.change().removal() && expected.containsKey(row.id()))
         .toList();
-    boolean counted = writes.isEmpty() || write(writes, expected);
-    counted &= deletes.isEmpty() || delete(deletes, expected);
-    boolean applied = counted || areApplied(rows);
+    boolean written = writes.isEmpty()
+        || (writes.stream().anyMatch(Row::changesTerms)
+            ? writeWithTerms(writes, expected)
+            : write(writes, expected));
+    boolean deleted = deletes.isEmpty() || delete(deletes, expected);
+    // usually there are none, because the state was emptied before
+    EntryTable.batch(
+        connection,
+        "DELETE FROM supervised_index WHERE state_id = ? AND NOT EXISTS (SELECT id FROM supervised_entry WHERE id = ?)",
+        deletes.stream().filter(Row::changesTerms).toList(),
+        row -> List.of(row.id(), row.id()));
+    boolean applied = (written && deleted) || areApplied(rows);
     endTransaction(applied);
+    if (written && applied) {
+      table.terms().ifPresent(terms -> terms.written(writes));
+    }
     return applied;
+  }
+
+  /** As {@link #write}, together with the terms that have changed. */
+  boolean writeWithTerms(List<Row> rows, Map<String, String> expected) throws SQLException {
+    boolean autoCommit = connection.getAutoCommit();
+    endTransaction(false); // the terms must not be read from an earlier snapshot
+    connection.setAutoCommit(false);
+    try (BoundedTransactions bounded = new BoundedTransactions(connection)) {
+      var unused = bounded.begin(MAX_IDLE); // another connection only for PostgreSQL
+      boolean counted = write(rows, expected);
+      if (!counted && !areApplied(rows)) {
+        return false;
+      }
+      Map<String, StateTerms> changed = new HashMap<>();
+      for (Row row : rows) {
+        if (row.changesTerms()) {
+          changed.put(row.id(), requireNonNull(row.terms()));
+        }
+      }
+      // another node may have written the same state with the terms of another release
+      StateTerms.write(connection, changed, id -> counted);
+      connection.commit();
+      return counted;
+    } finally {
+      connection.setAutoCommit(autoCommit);
+    }
   }
 
   /** A query in the transaction of {@link #insertIf}. */
@@ -164,10 +209,15 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   /** Returns the update count. */
   final int execute(String sql, List<? extends @Nullable Object> values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (int i = 0; i < values.size(); i++) {
-        statement.setObject(i + 1, values.get(i));
-      }
-      return statement.executeUpdate();
+      return bind(statement, values).executeUpdate();
     }
+  }
+
+  static PreparedStatement bind(
+      PreparedStatement statement, List<? extends @Nullable Object> values) throws SQLException {
+    for (int i = 0; i < values.size(); i++) {
+      statement.setObject(i + 1, values.get(i));
+    }
+    return statement;
   }
 }

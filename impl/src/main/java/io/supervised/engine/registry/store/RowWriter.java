@@ -144,6 +144,10 @@ final class RowWriter {
       Map<String, String> stored = stored(connection, rows, attempt == 0);
       Map<Boolean, List<Row>> guarded = rows.stream()
           .filter(row -> changes(row, stored))
+          .map(row -> table
+              .terms()
+              .map(terms -> terms.attach(row, stored.get(row.id())))
+              .orElse(row))
           .collect(Collectors.partitioningBy(
               row -> children.containsKey(row.id()) && !stored.containsKey(row.id())));
       if (statements.insertIf(

@@ -44,6 +44,8 @@ public final class Store {
   private volatile HeapEvictor eviction;
   private volatile StoreLocation.@Nullable Opened opened;
   private volatile Optional<EntryArchive> archive = Optional.empty();
+  private volatile List<IndexedType> indexedTypes = List.of();
+  private volatile Optional<IndexTable> index = Optional.empty();
   private final AtomicLong progress = new AtomicLong();
   private volatile @Nullable StoreWriter writer;
   private volatile LongConsumer writes = nanos -> {};
@@ -131,6 +133,9 @@ public final class Store {
     opened = created;
     archive =
         table().filter(table -> policy.refuses()).map(table -> table.archive(node, this::submit));
+    index = archive
+        .filter(any -> !indexedTypes.isEmpty())
+        .flatMap(rows -> table().orElseThrow().index(rows, indexedTypes));
     StoreLog.LOG.opened(node, created.backend(), policy.refuses() ? "refuse" : "continue");
   }
 
@@ -162,6 +167,16 @@ public final class Store {
     return archive;
   }
 
+  /** Makes a store with an {@link #archive} index the states of some types. To be called before {@link #open}. */
+  public void indexValuesOf(List<IndexedType> types) {
+    indexedTypes = types;
+  }
+
+  /** Present from {@link #open} on, if there are types to index and the database supports that. */
+  public Optional<IndexTable> index() {
+    return index;
+  }
+
   /** Whether the store may have entries that this node needs and the running members do not hold, because they use the {@link #archive}. */
   public boolean hasArchivedEntries() {
     return archive.isEmpty()
@@ -172,8 +187,10 @@ public final class Store {
   public void migrateWhile(BooleanSupplier responsible) {
     table()
         .filter(table -> policy.refuses())
-        .ifPresent(table -> requireNonNull(writer, "not started")
-            .everyTick(() -> table.migration().runIfDue(responsible)));
+        .ifPresent(table -> requireNonNull(writer, "not started").everyTick(() -> {
+          table.migration().runIfDue(responsible);
+          index.ifPresent(values -> values.buildIfDue(responsible));
+        }));
   }
 
   /** The loss that {@link #acceptLoss} would accept. Blocks. */

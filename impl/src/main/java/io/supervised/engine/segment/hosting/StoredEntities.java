@@ -3,6 +3,7 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.index.IndexedValues;
@@ -36,18 +37,19 @@ public record StoredEntities(SegmentHost host) {
     String bean = entry.storedSpec().map(StoredSpec::bean).orElse("");
     Snapshot record =
         state.map(saved -> saved.stateOf(entry.desired().startId())).orElse(Snapshot.NONE);
-    if (!selection.beans().contains(bean) || record.isNone() || Ledger.isTerminating(record)) {
+    Snapshot own = LedgerSection.strip(record);
+    if (!selection.beans().contains(bean) || own.isNone() || Ledger.isTerminating(record)) {
       return null;
     }
     IndexedValues values = selection
         .schema()
-        .read(record)
+        .read(own)
         .orElseGet(() -> Optional.ofNullable(host.plan().beans().get(bean))
             .flatMap(SupervisedBean::state)
             .orElseThrow(
                 () -> QueryLog.LOG.unreadable(name, "the node that holds it lacks its bean"))
             .indexed()
-            .decode(name, selection.schema(), record, host.children().stateCodec()));
+            .decode(name, selection.schema(), own, host.children().stateCodec()));
     return new Entity(
         EntityType.idAfter(selection.prefix(), name),
         entry,

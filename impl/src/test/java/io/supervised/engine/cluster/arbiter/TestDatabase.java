@@ -53,12 +53,12 @@ public final class TestDatabase implements AutoCloseable {
   }
 
   /** The action that replaces a method of a connection. */
-  interface Replacement {
+  public interface Replacement {
     void on(Connection connection) throws SQLException;
   }
 
   /** Wraps a connection, and replaces one method. */
-  static Connection overriding(Connection real, String name, Replacement replacement) {
+  public static Connection overriding(Connection real, String name, Replacement replacement) {
     return (Connection) Proxy.newProxyInstance(
         TestDatabase.class.getClassLoader(),
         new Class<?>[] {Connection.class},

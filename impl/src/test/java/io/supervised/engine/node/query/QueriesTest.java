@@ -1,6 +1,7 @@
 package io.supervised.engine.node.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Entities;
@@ -14,11 +15,14 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.store.Store;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,9 +38,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares queries with a plain filter, for each way in which they run. */
 @Tag("nodes")
@@ -131,20 +138,31 @@ class QueriesTest {
 
   @Test
   void with_replicated_state() {
-    check(new QueryCluster(options -> options));
+    check(new QueryCluster("queries", options -> options));
   }
 
   @Test
   void with_partitioned_state_and_journals(@TempDir Path folder) {
-    check(new QueryCluster(options -> options
-        .partitioned(new ReplicaOptions(2, Optional.empty()))
-        .with(Store.in(folder, options.name(), options.segments(), false, Clock.systemUTC()))));
+    check(new QueryCluster(
+        "queries",
+        options -> options
+            .partitioned(new ReplicaOptions(2, Optional.empty()))
+            .with(Store.in(folder, options.name(), options.segments(), false, Clock.systemUTC()))));
   }
 
   @Test
   void with_h2() throws SQLException {
     try (TestDatabase database = new TestDatabase()) {
-      check(QueryCluster.strict(database.source()));
+      checkIndexTable(database.source());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("processes")
+  void with_a_database_server(DatabaseServer.Kind kind) throws Exception {
+    try (DatabaseServer server = new DatabaseServer(kind)) {
+      checkIndexTable(QueryCluster.pooled(server.source()));
     }
   }
 
@@ -157,13 +175,35 @@ class QueriesTest {
     return node.get();
   }
 
+  /** Halfway through, the rows become those of a release without queries. */
+  private void checkIndexTable(DataSource database) {
+    check(
+        QueryCluster.strict("queries", database),
+        () -> assertThatCode(() -> {
+              try (Connection connection = database.getConnection();
+                  Statement statement = connection.createStatement()) {
+                assertThat(
+                        statement.executeUpdate(
+                            "UPDATE supervised_entry SET bean_hash = NULL, supervisor_hash = NULL WHERE status = 2"))
+                    .isPositive();
+                assertThat(statement.executeUpdate("DELETE FROM supervised_index"))
+                    .isPositive();
+              }
+            })
+            .doesNotThrowAnyException());
+  }
+
   private void check(QueryCluster cluster) {
+    check(cluster, () -> {});
+  }
+
+  private void check(QueryCluster cluster, Runnable halfway) {
     try (cluster) {
       ClusterSupervisor a = start(cluster, "a");
       ClusterSupervisor b = start(cluster, "b");
       Entities<Item> items = a.entities(Item.class);
       EntityQuery all = b.entities(Item.class).query();
-      QueryCluster.idsOnceIndexed(all);
+      Stream.of(a, b).forEach(QueryCluster::awaitArchive);
       for (int step = 0; step < 60; step++) {
         change(items);
         assertThat(all.equalTo("number", 0).ids())
@@ -173,6 +213,7 @@ class QueriesTest {
       QueryCluster.awaitPassivation(a);
       int before = activations.get();
       compareConditions(all);
+      halfway.run();
       compareOrders(List.of(items.query(), all));
       assertThat(activations).hasValue(before);
 
@@ -281,7 +322,7 @@ class QueriesTest {
 
   @Test
   void a_wrong_query_fails_at_once() {
-    try (QueryCluster cluster = new QueryCluster(options -> options)) {
+    try (QueryCluster cluster = new QueryCluster("queries", options -> options)) {
       EntityQuery all = start(cluster, "a").entities(Item.class).query();
       assertThatThrownBy(() -> all.equalTo("visits", 1))
           .hasMessageContainingAll("SUPV07700", "amount", "tags");

@@ -6,6 +6,7 @@ import io.supervised.ChildContext;
 import io.supervised.Durability;
 import io.supervised.EntityQuery;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
@@ -14,6 +15,7 @@ import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.registry.store.FailurePolicy;
 import io.supervised.engine.registry.store.Store;
@@ -21,10 +23,13 @@ import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
+import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -34,18 +39,31 @@ final class QueryCluster implements AutoCloseable {
   static final Duration EXPIRY = Duration.ofDays(30);
   private static final int SEGMENTS = 8;
 
-  private final TestNodes nodes = new TestNodes("queries");
+  private final TestNodes nodes;
   private final UnaryOperator<ClusterOptions> options;
   private final int adminPort = TestPorts.draw();
 
-  QueryCluster(UnaryOperator<ClusterOptions> options) {
+  QueryCluster(String name, UnaryOperator<ClusterOptions> options) {
+    this.nodes = new TestNodes(name);
     this.options = options;
   }
 
-  static QueryCluster strict(DataSource database) {
-    return new QueryCluster(options ->
-        options.with(Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
-            .with(new FailurePolicy(true, TestTimeouts.SOON))));
+  static QueryCluster strict(String name, DataSource database) {
+    return new QueryCluster(
+        name,
+        options -> options.with(
+            Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
+                .with(new FailurePolicy(true, TestTimeouts.SOON))));
+  }
+
+  /** Reuses connections, because opening one takes a server much longer than a query. They end with the server. */
+  static DataSource pooled(DataSource server) {
+    Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    return TestDatabase.sourceOf(() -> {
+      Connection free = idle.poll();
+      Connection real = free == null || free.isClosed() ? server.getConnection() : free;
+      return TestDatabase.overriding(real, "close", idle::add);
+    });
   }
 
   <T> ClusterSupervisor start(String name, Class<T> type, Function<ChildContext, T> instances) {
@@ -78,6 +96,14 @@ final class QueryCluster implements AutoCloseable {
                 .orElseThrow()));
   }
 
+  /** Waits until the queries of a node use the index table, if it has one. */
+  static void awaitArchive(ClusterSupervisor node) {
+    new ArchiveProbe(node)
+        .registry()
+        .archive()
+        .ifPresent(archive -> await().atMost(TestTimeouts.SOON).until(archive::isIndexed));
+  }
+
   static void awaitPassivation(ClusterSupervisor node) {
     await().atMost(TestTimeouts.SOON).until(() -> node.countChildren() == 0);
   }
@@ -87,7 +113,7 @@ final class QueryCluster implements AutoCloseable {
     return await()
         .atMost(TestTimeouts.SOON)
         .ignoreExceptionsMatching(
-            thrown -> String.valueOf(thrown.getMessage()).contains("SUPV0772"))
+            thrown -> String.valueOf(thrown.getMessage()).contains("SUPV07720"))
         .until(() -> query.ids().toList(), ids -> true);
   }
 
