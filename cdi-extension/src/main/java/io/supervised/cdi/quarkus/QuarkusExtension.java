@@ -11,7 +11,6 @@ import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionTracked;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
-import io.supervised.event.EventDelivery;
 import io.supervised.spi.DataGrid;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -52,7 +51,6 @@ public class QuarkusExtension implements BuildCompatibleExtension {
             ChildName.class,
             ClusterWide.class,
             Durable.class,
-            EventDelivery.class,
             Received.class,
             DataGrid.class,
             TransactionTracked.class,
