@@ -359,6 +359,57 @@ class RollingUpgradeTest {
     }
   }
 
+  /** Follows the manual's procedure, with database discovery, partitioned state, TLS and a strict store. */
+  @Test
+  void a_production_cluster_that_holds_the_format_level_returns_to_the_previous_build()
+      throws IOException {
+    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
+      String[] here = production(server, "127.0.0.1");
+      String[] there = production(server, "127.0.0.2");
+      int held = BuildProcess.PREVIOUS_LEVEL;
+      BuildProcess old = kept(BuildProcess.ofThePreviousBuild("old", site, held, here));
+      allAnswer(old, "put basket-", "1");
+      answers(old, "open wallet-");
+      allAnswer(old, "block wallet-", "done");
+      allAnswer(old, "pay a ", "1");
+
+      BuildProcess upgraded = kept(BuildProcess.ofThisBuild("new", site, held, there));
+      old.close();
+      allAnswer(upgraded, "put basket-", "2");
+      allAnswer(upgraded, "pay b ", "2");
+      allAnswer(upgraded, "visit ", "1");
+      allAnswer(upgraded, "forget ", "true");
+      allAnswer(upgraded, "visit ", "1");
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(upgraded.ask("passivated")).isEqualTo("40"));
+
+      BuildProcess back = kept(BuildProcess.ofThePreviousBuild("back", site, held, here));
+      upgraded.close();
+      back.close(); // the next node has nothing but the table
+
+      BuildProcess last = kept(BuildProcess.ofThePreviousBuild("last", site, held, here));
+      allAnswer(last, "put basket-", "3");
+      allAnswer(last, "revisit ", "2");
+      allAnswer(last, "pay a ", "1");
+      allAnswer(last, "pay b ", "2");
+      allAnswer(last, "unblock wallet-", "done");
+      booksBecome("[a, b] [a, b] []", last);
+      last.close();
+    }
+  }
+
+  private static String[] production(DatabaseServer server, String address) {
+    return new String[] {
+      "-D" + Database.URL + "=" + server.url(),
+      "-Dsupervised.transport.data-source=" + Database.NAME,
+      "-Dsupervised.transport.bind-address=" + address,
+      "-Dsupervised.transport.secret=" + TOKEN,
+      "-Dsupervised.store.data-source=" + Database.NAME,
+      "-Dsupervised.store.on-failure=refuse"
+    };
+  }
+
   private static void paysOnce(String key, int number, BuildProcess first, BuildProcess retry) {
     allAnswer(first, "pay " + key + " ", Integer.toString(number));
     allAnswer(retry, "pay " + key + " ", Integer.toString(number));
