@@ -162,7 +162,7 @@ final class ServerNode implements TckNode {
   /** Starts it once more, after it has ended. */
   void startAgain() throws IOException {
     process.end();
-    process = ServerProcess.start(launch, log);
+    process = ServerProcess.restart(launch, log);
   }
 
   /** Puts an application where the server looks for them. */

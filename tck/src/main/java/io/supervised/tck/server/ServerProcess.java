@@ -18,6 +18,10 @@ final class ServerProcess {
   private static final String JVM =
       "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m";
 
+  /** A restart loads the classes that the first start has verified. */
+  private static final String UNVERIFIED =
+      " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
   private final Process script;
 
   private ServerProcess(Process script) {
@@ -25,10 +29,18 @@ final class ServerProcess {
   }
 
   static ServerProcess start(Launch launch, Path log) throws IOException {
+    return start(launch, log, JVM);
+  }
+
+  static ServerProcess restart(Launch launch, Path log) throws IOException {
+    return start(launch, log, JVM + UNVERIFIED);
+  }
+
+  private static ServerProcess start(Launch launch, Path log, String options) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(launch.command())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    builder.environment().put("JAVA_TOOL_OPTIONS", JVM);
+    builder.environment().put("JAVA_TOOL_OPTIONS", options);
     builder.environment().putAll(launch.environment());
     Process script = builder.start();
     script.getOutputStream().close();

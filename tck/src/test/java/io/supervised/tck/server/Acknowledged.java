@@ -55,14 +55,14 @@ final class Acknowledged {
 
   /** Each order exists, each payment has its receipt, and each ledger has one row for each booking in its state. */
   void assertKept(ShopClient client, DataSource database) throws SQLException {
-    for (String order : orders) {
+    orders.parallelStream().forEach(order -> {
       Reply summary = client.as(ShopLoad.CUSTOMER).get("orders/" + order);
       assertThat(summary.member("sku")).as(order).isEqualTo(ShopLoad.SKU);
       if (receipts.containsKey(order)) {
         assertThat(summary.member("status")).as(order).isEqualTo("PAID");
         assertThat(summary.member("receipt")).as(order).isEqualTo(receipts.get(order));
       }
-    }
+    });
     try (Connection connection = database.getConnection()) {
       for (Map.Entry<String, Integer> last : lastBookings.entrySet()) {
         String ledger = last.getKey();

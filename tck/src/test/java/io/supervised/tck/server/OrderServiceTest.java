@@ -50,7 +50,7 @@ class OrderServiceTest {
       Map.entry(CUSTOMER, "bob user denied"));
 
   private static final Map<String, String> SETTINGS = Map.of(
-      "shop.payment-timeout", "PT20S",
+      "shop.payment-timeout", "PT10S",
       "shop.user.ada.password", ShopClient.PASSWORD,
       "shop.user.ada.role", "manager",
       "shop.user.bob.password", ShopClient.PASSWORD,
@@ -324,7 +324,7 @@ class OrderServiceTest {
       open.removeIf(order -> ended.contains(status(order)));
       assertThat(open).as("orders that are neither paid nor cancelled").isEmpty();
     });
-    long paid = orders.stream().filter(order -> status(order).equals("PAID")).count();
+    long paid = orders.parallelStream().filter(order -> status(order).equals("PAID")).count();
     assertThat(paid).isPositive().isGreaterThanOrEqualTo(acknowledged.payments());
     Eventually.holds(() -> {
       Reply report = a.as(MANAGER).get("reports/" + ShopLoad.SKU);
@@ -383,12 +383,12 @@ class OrderServiceTest {
         node.startAgain();
       }
     }
-    for (ServerNode node : nodes) {
-      Starting.holds(() -> {
-        node.requireAlive();
+    Starting.holds(() -> {
+      nodes.forEach(ServerNode::requireAlive);
+      for (ServerNode node : nodes) {
         assertThat(client(node).sendOnce(Request.get("probe/members")).ok()).isEqualTo("2");
-      });
-    }
+      }
+    });
   }
 
   private static ShopClient client(ServerNode node) {
