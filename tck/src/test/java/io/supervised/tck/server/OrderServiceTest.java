@@ -324,7 +324,8 @@ class OrderServiceTest {
       open.removeIf(order -> ended.contains(status(order)));
       assertThat(open).as("orders that are neither paid nor cancelled").isEmpty();
     });
-    long paid = orders.parallelStream().filter(order -> status(order).equals("PAID")).count();
+    long paid =
+        orders.parallelStream().filter(order -> status(order).equals("PAID")).count();
     assertThat(paid).isPositive().isGreaterThanOrEqualTo(acknowledged.payments());
     Eventually.holds(() -> {
       Reply report = a.as(MANAGER).get("reports/" + ShopLoad.SKU);
