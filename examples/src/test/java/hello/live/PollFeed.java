@@ -1,18 +1,14 @@
 package hello.live;
 
-import io.supervised.ClusterNode;
 import io.supervised.Entities;
-import io.supervised.SupervisedException;
-import io.supervised.event.ClusterWide;
-import io.supervised.event.NodeDown;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.util.Set;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 @ApplicationScoped
 public class PollFeed {
@@ -20,58 +16,58 @@ public class PollFeed {
   @Inject
   Entities<Poll> polls;
 
-  private final Set<Viewer> viewers = ConcurrentHashMap.newKeySet();
-
-  /** Sends the current result and all changes until the returned future completes. */
-  public CompletableFuture<Void> watch(String poll, Consumer<Poll.Result> browser) {
-    Viewer viewer = new Viewer(poll, browser);
-    viewers.add(viewer); // before the read, so that no change falls in between
-    CompletableFuture<Void> stream = viewer
-        .ended
-        .completeOnTimeout(null, 1, TimeUnit.MINUTES)
-        .thenRun(() -> viewers.remove(viewer));
-    try {
-      polls.ifExists(poll).map(Poll::result).ifPresent(viewer::show);
-    } catch (SupervisedException unavailable) {
-      viewer.end(); // the browser tries again
-    }
-    return stream;
+  /** Completes with the first result that has enough votes. */
+  public CompletionStage<Poll.Result> awaitVotes(String poll, int votes) {
+    return polls
+        .child(poll)
+        .await(Poll::result, result -> result.yes() + result.no() >= votes, Duration.ofMinutes(5));
   }
 
-  void push(@Observes @ClusterWide Poll.Result result) {
-    viewers.stream()
-        .filter(viewer -> viewer.poll.equals(result.poll()))
-        .forEach(viewer -> viewer.show(result));
+  /** Sends the present result and its changes until the returned future completes. */
+  public CompletableFuture<Void> follow(
+      String poll, Function<Poll.Result, CompletionStage<?>> send) {
+    Browser browser = new Browser(send);
+    polls.child(poll).watch(Poll::result).subscribe(browser);
+    return browser.ended.completeOnTimeout(null, 10, TimeUnit.MINUTES);
   }
 
-  /** The last events of a dead node may be lost, so all browsers read again. */
-  void reconnectAll(@Observes @NodeDown ClusterNode node) {
-    viewers.forEach(Viewer::end);
-  }
-
-  private static final class Viewer {
-    final String poll;
-    final Consumer<Poll.Result> browser;
+  @SuppressWarnings("FutureReturnValueIgnored") // each failure ends the stream
+  private static final class Browser implements Flow.Subscriber<Poll.Result> {
     final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private long shown = -1;
+    private final Function<Poll.Result, CompletionStage<?>> send;
+    private Flow.Subscription subscription;
 
-    Viewer(String poll, Consumer<Poll.Result> browser) {
-      this.poll = poll;
-      this.browser = browser;
+    Browser(Function<Poll.Result, CompletionStage<?>> send) {
+      this.send = send;
     }
 
-    synchronized void show(Poll.Result result) {
-      if (result.version() > shown) {
-        shown = result.version();
-        try {
-          browser.accept(result);
-        } catch (RuntimeException disconnected) {
-          end();
-        }
-      }
+    @Override
+    public void onSubscribe(Flow.Subscription given) {
+      subscription = given;
+      ended.whenComplete((none, failure) -> given.cancel());
+      given.request(1);
     }
 
-    void end() {
+    @Override
+    public void onNext(Poll.Result result) {
+      CompletableFuture.completedStage(result)
+          .thenCompose(send::apply)
+          .whenComplete((sent, failure) -> {
+            if (failure == null) {
+              subscription.request(1); // only now, so that a slow browser skips results
+            } else {
+              onError(failure);
+            }
+          });
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      ended.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onComplete() {
       ended.complete(null);
     }
   }

@@ -20,9 +20,9 @@ public class PollResource {
 
   @GET
   @Produces(MediaType.SERVER_SENT_EVENTS)
-  @SuppressWarnings("FutureReturnValueIgnored") // a stream that has failed ends within a minute
+  @SuppressWarnings("FutureReturnValueIgnored") // the browser reconnects after any end
   public void watch(@PathParam("id") String id, @Context SseEventSink sink, @Context Sse sse) {
-    feed.watch(id, result -> sink.send(sse.newEvent(result.yes() + " : " + result.no())))
-        .thenRun(sink::close);
+    feed.follow(id, result -> sink.send(sse.newEvent(result.yes() + " : " + result.no())))
+        .whenComplete((none, failure) -> sink.close());
   }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -112,23 +113,22 @@ class TaskFailoverTest {
   }
 
   @Test
-  void a_browser_follows_a_remote_poll_and_reconnects(TestCluster cluster)
+  void a_browser_follows_a_remote_poll_across_a_failover(TestCluster cluster)
       throws InterruptedException {
     cluster.node(0).supervisor().entities(Poll.class).get("tea").vote("1", true);
     TestNode host = cluster.nodeOf("poll/tea");
     TestNode survivor = cluster.another(host);
     PollFeed feed = survivor.get(PollFeed.class);
     BlockingQueue<Poll.Result> browser = new LinkedBlockingQueue<>();
-    var stream = feed.watch("tea", browser::add);
-
-    host.supervisor().entities(Poll.class).get("tea").vote("2", true);
-    assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result("tea", 1, 1, 0));
-    assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result("tea", 2, 2, 0));
+    var stream =
+        feed.follow("tea", result -> CompletableFuture.completedStage(browser.add(result)));
+    assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result(1, 0));
 
     host.kill();
-    assertThat(stream).succeedsWithin(Duration.ofSeconds(30));
-    assertThat(feed.watch("tea", browser::add)).isNotDone();
-    assertThat(browser.poll()).isEqualTo(new Poll.Result("tea", 2, 2, 0));
+    cluster.elapse(Duration.ofMinutes(1)); // lets the failover end
+    survivor.supervisor().entities(Poll.class).get("tea").vote("2", true);
+    assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result(2, 0));
+    assertThat(stream).isNotDone();
   }
 
   @Test
