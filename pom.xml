@@ -433,6 +433,7 @@
       <id>checks</id>
       <modules>
         <module>benchmarks</module>
+        <module>examples/archetype</module>
       </modules>
       <properties>
         <harness-tests.phase>test</harness-tests.phase>
@@ -531,6 +532,7 @@
       <id>all</id>
       <modules>
         <module>benchmarks</module>
+        <module>examples/archetype</module>
         <module>examples/order-service</module>
       </modules>
       <properties>
@@ -618,9 +620,12 @@
         <server-tests.phase>integration-test</server-tests.phase>
       </properties>
     </profile>
-    <!-- mvn install -P library -pl bom,lock,junit -am: the jars for applications, with their sources and the Javadoc of the API -->
+    <!-- mvn install -P library -pl bom,lock,junit,examples/archetype -am: the jars for applications, with their sources and the Javadoc of the API, and the archetype -->
     <profile>
       <id>library</id>
+      <modules>
+        <module>examples/archetype</module>
+      </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
@@ -635,6 +640,9 @@
     <!-- mvn deploy -P release: with the jars of sources and Javadoc, and a bill of materials (CycloneDX) -->
     <profile>
       <id>release</id>
+      <modules>
+        <module>examples/archetype</module>
+      </modules>
       <build>
         <plugins>
           <plugin>

@@ -1,7 +1,7 @@
 /**
- * The application API of Supervised. Declare children with {@link io.supervised.Supervised}, manage
- * them with {@link io.supervised.Supervisor}, and call them through {@link io.supervised.Child} or
- * an injected stub.
+ * The application API of Supervised. Start with {@link io.supervised.SupervisedEntity}, {@link
+ * io.supervised.Keep} and {@link io.supervised.Entities} for business objects, and with {@link
+ * io.supervised.Supervised} for singletons. The overview lists the ten essential types.
  *
  * <p>This package does not depend on the clustering implementation.
  */

@@ -22,7 +22,7 @@ public interface ExtensionLog extends BasicLogger {
   @Message(id = 100, value = "The application cannot start, for %d reason(s):%s")
   DefinitionException problems(int count, String list);
 
-  @Message(id = 101, value = "%s cannot be @Supervised: %s")
+  @Message(id = 101, value = "Invalid supervised bean %s: %s")
   String notSupervisable(String type, String reason);
 
   @Message(id = 124, value = "Invalid group of @Supervised beans: %s")

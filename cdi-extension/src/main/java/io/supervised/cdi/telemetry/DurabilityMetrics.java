@@ -27,18 +27,16 @@ final class DurabilityMetrics implements NodeMeters.Observer, AutoCloseable {
   private final BatchCallback gauges;
 
   private DurabilityMetrics(Meter meter, ClusterSupervisor supervisor) {
-    writes = meter
-        .histogramBuilder("supervised.store.write.duration")
-        .setUnit("s")
-        .setDescription("Duration of this node's writes to the store, each of one batch")
-        .setExplicitBucketBoundariesAdvice(WRITE_BOUNDS)
-        .build();
-    lateness = meter
-        .histogramBuilder("supervised.reminder.lateness")
-        .setUnit("s")
-        .setDescription("Time from when a reminder was due to its delivery on this node")
-        .setExplicitBucketBoundariesAdvice(LATENESS_BOUNDS)
-        .build();
+    writes = Telemetry.secondsHistogram(
+        meter,
+        "supervised.store.write.duration",
+        "Duration of this node's writes to the store, each of one batch",
+        WRITE_BOUNDS);
+    lateness = Telemetry.secondsHistogram(
+        meter,
+        "supervised.reminder.lateness",
+        "Time from when a reminder was due to its delivery on this node",
+        LATENESS_BOUNDS);
     gauges = gauges(meter, supervisor);
   }
 

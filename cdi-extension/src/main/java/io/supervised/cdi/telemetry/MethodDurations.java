@@ -27,12 +27,11 @@ final class MethodDurations {
   private volatile @Nullable DoubleHistogram histogram;
 
   void begin(Meter meter) {
-    histogram = meter
-        .histogramBuilder("supervised.method.duration")
-        .setUnit("s")
-        .setDescription("Duration of the methods of children on this node")
-        .setExplicitBucketBoundariesAdvice(BOUNDS)
-        .build();
+    histogram = Telemetry.secondsHistogram(
+        meter,
+        "supervised.method.duration",
+        "Duration of the methods of children on this node",
+        BOUNDS);
   }
 
   /** Wraps a bean so that its methods are measured if OpenTelemetry is available. */

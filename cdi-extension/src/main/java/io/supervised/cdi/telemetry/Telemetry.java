@@ -3,6 +3,8 @@ package io.supervised.cdi.telemetry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
 import io.opentelemetry.api.metrics.LongCounter;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
@@ -163,6 +165,18 @@ public final class Telemetry {
         },
         count,
         affected);
+  }
+
+  /** A histogram of durations. The API of MicroProfile Telemetry 1, as in Payara 6, takes no bucket boundaries, so its own apply. */
+  static DoubleHistogram secondsHistogram(
+      Meter meter, String name, String description, List<Double> bounds) {
+    DoubleHistogramBuilder histogram =
+        meter.histogramBuilder(name).setUnit("s").setDescription(description);
+    try {
+      return histogram.setExplicitBucketBoundariesAdvice(bounds).build();
+    } catch (NoSuchMethodError olderApi) {
+      return histogram.build();
+    }
   }
 
   /** A gauge for a batch callback. */

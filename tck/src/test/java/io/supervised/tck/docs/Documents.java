@@ -18,6 +18,7 @@ final class Documents {
   static final Path ROOT = Path.of("..");
 
   private static final Pattern CODE = Pattern.compile("```.*?```", Pattern.DOTALL);
+  private static final Pattern JAVA = Pattern.compile("```java(.*?)```", Pattern.DOTALL);
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
   private static final Pattern CLASS =
@@ -36,6 +37,10 @@ final class Documents {
           .sorted()
           .toList();
     }
+  }
+
+  static List<String> javaBlocks(Path page) throws IOException {
+    return matches(JAVA, Files.readString(page));
   }
 
   /** Links of a page to files or headings of the project that are not there. */

@@ -5,10 +5,12 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What documents point to is there. */
@@ -52,6 +54,21 @@ class DocumentsTest {
             .hasContent(listing.code());
       }
     }
+  }
+
+  @Test
+  void the_tutorial_shows_the_code_of_the_archetype() throws IOException {
+    StringBuilder sources = new StringBuilder();
+    try (Stream<Path> files = Files.walk(Documents.ROOT.resolve("examples/archetype/src/main"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        sources.append(Files.readString(file));
+      }
+    }
+    List<String> excerpts =
+        Documents.javaBlocks(Documents.ROOT.resolve("docs/get-started/tutorial.md"));
+    assertThat(excerpts)
+        .isNotEmpty()
+        .allSatisfy(excerpt -> assertThat(sources).containsIgnoringWhitespaces(excerpt));
   }
 
   @Test
