@@ -15,6 +15,7 @@ public final class EntityScenario {
 
     assertThat(a.askEntities("punch " + ID)).isEqualTo(ID + "=1");
     assertThat(b.askEntities("fail " + ID)).isEqualTo("refused");
+    assertThat(a.askEntities("mostPunched 0")).as("a query after a rollback").isEqualTo(ID + "=1");
     assertThat(b.askEntities("punchIfExists " + ID)).as("after a rollback").isEqualTo(ID + "=2");
     assertThat(a.askEntities("useVoucher " + ID))
         .as("the same id of another type")
@@ -24,10 +25,12 @@ public final class EntityScenario {
 
     Eventually.holds(() -> assertThat(a.askEntities("isPassivated " + ID)).isEqualTo("true"));
     assertThat(a.askEntities("list")).isEqualTo("2: " + ID + ", season");
-    assertThat(a.askEntities("isPassivated " + ID)).as("after the listing").isEqualTo("true");
+    assertThat(b.askEntities("mostPunched 1")).isEqualTo("season=2, " + ID + "=2");
+    assertThat(a.askEntities("isPassivated " + ID)).as("after the listing and the query").isEqualTo("true");
     assertThat(b.askEntities("punchIfExists " + ID)).isEqualTo(ID + "=3");
 
     assertThat(b.askEntities("delete " + ID)).isEqualTo("true");
+    assertThat(a.askEntities("mostPunched 1")).as("a query after the deletion").isEqualTo("season=2");
     assertThat(a.askEntities("punch " + ID)).as("after the deletion").isEqualTo(ID + "=1");
     assertThat(a.askEntities("delete " + ID)).isEqualTo("true");
     assertThat(a.askEntities("delete season")).isEqualTo("true");

@@ -5,6 +5,7 @@ import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
+import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
@@ -13,6 +14,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Positive;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -59,10 +61,16 @@ public class Order {
   Duration paymentTimeout;
 
   @Keep
+  @Indexed
   private Status status = Status.NEW;
 
   @Keep
+  @Indexed
   private String customer;
+
+  @Keep
+  @Indexed
+  private Instant placed;
 
   @Keep
   private Item item;
@@ -77,6 +85,7 @@ public class Order {
     if (!wanted.equals(item)) {
       expect(Status.NEW);
       customer = caller.name().orElseThrow();
+      placed = Instant.now();
       item = wanted;
       status = Status.RESERVING;
       self.sendReliably(stock(), new Stock.Reserve(self.id(), item.quantity()));

@@ -1,5 +1,11 @@
 package com.example.shop;
 
+import io.supervised.CallerIdentity;
+import io.supervised.EntityQuery;
+import io.supervised.QueryPage;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.QueryParam;
+import java.time.Instant;
 import io.supervised.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,13 +29,32 @@ import java.util.List;
 @ApplicationScoped
 public class OrderResource {
 
+  private static final int PAGE_SIZE = 50;
+
+  public record Row(String id, Order.Status status, Instant placed) {}
+
   @Inject
   Entities<Order> orders;
+
+  @Inject
+  CallerIdentity caller;
 
   /** The ids of all orders. A service with many orders would return pages. */
   @GET
   public List<String> list() {
     return orders.ids().toList();
+  }
+
+  /** The caller's orders, newest first. A query calls no entity, so it must restrict the user itself. */
+  @GET
+  @Path("own/search")
+  public QueryPage<Row> search(@QueryParam("status") Order.Status status, @QueryParam("from") String cursor) {
+    EntityQuery own = orders.query().equalTo("customer", caller.name().orElseThrow()).orderByDescending("placed");
+    try {
+      return (status == null ? own : own.equalTo("status", status)).page(Row.class, cursor, PAGE_SIZE);
+    } catch (IllegalArgumentException invalidCursor) {
+      throw new BadRequestException(Problems.response(400, "'from' is not the 'next' of a page"));
+    }
   }
 
   @PUT

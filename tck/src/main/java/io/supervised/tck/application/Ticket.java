@@ -1,5 +1,6 @@
 package io.supervised.tck.application;
 
+import io.supervised.Indexed;
 import io.supervised.ChildContext;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
@@ -12,6 +13,7 @@ public class Ticket {
   ChildContext self;
 
   @Keep
+  @Indexed
   private int count;
 
   /** Returns the id and the new count. */

@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 /** Carries out a test's commands on entities. A command is a word and perhaps an id. */
 @ApplicationScoped
 public class TicketOffice {
+  public record Punched(String id, int count) {}
+
   @Inject
   Supervisor supervisor;
 
@@ -37,6 +39,10 @@ public class TicketOffice {
       case "delete" -> String.valueOf(tickets.delete(id));
       case "list" ->
         tickets.count() + ": " + tickets.ids().sorted().collect(Collectors.joining(", "));
+      case "mostPunched" ->
+        tickets.query().greaterThan("count", Integer.valueOf(id)).orderByDescending("count").page(Punched.class, null, 10).rows().stream()
+            .map(row -> row.id() + "=" + row.count())
+            .collect(Collectors.joining(", "));
       case "isPassivated" ->
         String.valueOf(supervisor.isPassivated(tickets.child(id).name()));
       case "useVoucher" ->
