@@ -1,5 +1,6 @@
 package io.supervised.comparison;
 
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,11 @@ interface Contender {
   /** Subscribes this node to the ticks of all nodes, and returns the way to publish one without waiting for a subscriber. */
   default Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
     throw new UnsupportedOperationException("no topic");
+  }
+
+  /** Reads the newest open {@link Ticket}s that were placed before a time, and returns their number. */
+  default int page(Instant before) throws Exception {
+    throw new UnsupportedOperationException("no queries");
   }
 
   /** Which counters are on this node. */

@@ -1,5 +1,8 @@
 package io.supervised.comparison;
 
+import java.util.Comparator;
+import java.time.Instant;
+import java.io.Serializable;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.JoinConfig;
@@ -9,6 +12,8 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.query.Predicate;
+import com.hazelcast.query.Predicates;
 import com.hazelcast.topic.ITopic;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -25,6 +30,16 @@ final class HazelcastContender implements Contender {
 
   private final HazelcastInstance node = Hazelcast.newHazelcastInstance(configuration());
   private final IMap<Integer, Object> map = node.getMap("counters");
+
+  /** Has the default configuration, which stores a record in the compact binary format. */
+  private final IMap<Integer, Object> tickets = node.getMap("tickets");
+
+  private record NewestFirst() implements Comparator<Map.Entry<Integer, Object>>, Serializable {
+    @Override
+    public int compare(Map.Entry<Integer, Object> one, Map.Entry<Integer, Object> other) {
+      return Long.compare(((Ticket) other.getValue()).placed(), ((Ticket) one.getValue()).placed());
+    }
+  }
 
   /** What runs at the entry and at its backup. */
   private record Add(int amount) implements EntryProcessor<Integer, Object, Long> {
@@ -71,13 +86,14 @@ final class HazelcastContender implements Contender {
 
   @Override
   public void create(int from, int to) throws Exception {
+    boolean ofTickets = Workload.ofThisNode().work().isTicket();
     Object initial = Workload.ofThisNode().work() == Workload.Work.ORDER ? Order.sample() : 0L;
     for (int first = from; first < to; first += BATCH) {
       Map<Integer, Object> batch = new HashMap<>();
       for (int counter = first; counter < Math.min(first + BATCH, to); counter++) {
-        batch.put(counter, initial);
+        batch.put(counter, ofTickets ? Ticket.of(counter) : initial);
       }
-      map.setAllAsync(batch).toCompletableFuture().get(1, TimeUnit.MINUTES);
+      (ofTickets ? tickets : map).setAllAsync(batch).toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
   }
 
@@ -93,6 +109,13 @@ final class HazelcastContender implements Contender {
     return tick -> {
       var unused = topic.publishAsync(tick);
     };
+  }
+
+  @Override
+  public int page(Instant before) {
+    Predicate<Integer, Object> open =
+        Predicates.and(Predicates.equal("status", Ticket.Status.OPEN.name()), Predicates.lessThan("placed", before.getEpochSecond()));
+    return tickets.entrySet(Predicates.pagingPredicate(open, new NewestFirst(), Ticket.PAGE)).size();
   }
 
   @Override

@@ -1,5 +1,10 @@
 package io.supervised.comparison;
 
+import java.util.ArrayList;
+import java.time.Instant;
+import java.util.List;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -48,6 +53,23 @@ final class JdbcContender extends PooledContender {
       update.executeUpdate();
       connection.commit();
       return state.getLong(0);
+    }
+  }
+
+  @Override
+  public int page(Instant before) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement select = connection.prepareStatement(
+            "SELECT id, customer, placed FROM ticket WHERE status = ? AND placed < ? ORDER BY placed DESC LIMIT " + Ticket.PAGE)) {
+      select.setString(1, Ticket.Status.OPEN.name());
+      select.setObject(2, before.atOffset(ZoneOffset.UTC));
+      List<SupervisedTickets.Found> page = new ArrayList<>();
+      try (ResultSet rows = select.executeQuery()) {
+        while (rows.next()) {
+          page.add(new SupervisedTickets.Found(rows.getString(1), rows.getString(2), rows.getObject(3, OffsetDateTime.class).toInstant()));
+        }
+      }
+      return page.size();
     }
   }
 }

@@ -81,6 +81,7 @@ final class NodeMain {
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
+      case "pages" -> pages(Integer.parseInt(question[1]));
       case "each" -> medianOfOneCallEach(counters(question[1]));
       case "recovery" -> Recovery.millis(contender, counters(question[1]));
       case "throughput-of-ticks" -> requireNonNull(ticks).throughput();
@@ -111,6 +112,19 @@ final class NodeMain {
           : contender.add(counter, 1);
     });
     return seen.p50() + " " + seen.p99() + " " + seen.perSecond();
+  }
+
+  private String pages(int tickets) throws InterruptedException {
+    Latency seen = Latency.measure(1, number -> {
+      try {
+        return contender.page(Ticket.bound(tickets)) == Ticket.PAGE
+            ? CompletableFuture.completedStage(number)
+            : CompletableFuture.failedStage(new IllegalStateException("the page is not full"));
+      } catch (Exception failed) {
+        throw new CompletionException(failed);
+      }
+    });
+    return seen.p50() + " " + seen.p99();
   }
 
   private double medianOfOneCallEach(BitSet counters) {

@@ -19,7 +19,7 @@ enum Product {
   /** One for this process. */
   Contender contender() {
     return switch (this) {
-      case SUPERVISED -> new SupervisedContender();
+      case SUPERVISED -> Workload.ofThisNode().work().isTicket() ? new SupervisedTickets() : new SupervisedContender();
       case JGROUPS -> new JGroupsContender();
       case INFINISPAN -> new InfinispanContender();
       case PEKKO -> new PekkoContender();

@@ -34,7 +34,7 @@ final class SupervisedContender implements Contender {
   private static final String PREFIX = "counter-";
 
   private static final Workload WORKLOAD = Workload.ofThisNode();
-  private final SeContainer container = container();
+  private final SeContainer container = container(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class, TickTopic.class);
   private final Supervisor supervisor = container.select(Supervisor.class).get();
 
   /** What the supervised beans share. */
@@ -138,7 +138,10 @@ final class SupervisedContender implements Contender {
     return hot ? HotCounter.class : Counter.class;
   }
 
-  private static SeContainer container() {
+  static SeContainer container(Class<?>... beans) {
+    if (WORKLOAD.work() == Workload.Work.IDLE_TICKET) {
+      System.setProperty("supervised.bean.ticket.passivate-after", "1s");
+    }
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
     if (WORKLOAD.durable()) {
@@ -157,7 +160,7 @@ final class SupervisedContender implements Contender {
     return SeContainerInitializer.newInstance()
         .disableDiscovery()
         .addExtensions(new SupervisedExtension())
-        .addBeanClasses(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class, TickTopic.class)
+        .addBeanClasses(beans)
         .initialize();
   }
 

@@ -32,7 +32,19 @@ record Workload(Work work, boolean durable, String database, Setup setup) {
     ORDER,
     /** An order that is passivated after a second. */
     ENTITY,
-    BLOCKING
+    BLOCKING,
+    /** An entity without indexes. */
+    TICKET,
+    /** The same with three indexed fields, which a call leaves unchanged. */
+    INDEXED_TICKET,
+    /** A call changes one of these fields. */
+    CHANGING_TICKET,
+    /** An indexed ticket that is passivated after a second. */
+    IDLE_TICKET;
+
+    boolean isTicket() {
+      return name().endsWith("TICKET");
+    }
   }
 
   static Workload ofThisNode() {

@@ -26,7 +26,7 @@ record WorkloadCalls(String name, Workload workload, Product peer) implements Ro
   @Override
   public void measure(Product product, Figures figures) throws Exception {
     if (peer == Product.JDBC) {
-      createSchema();
+      createSchema(workload);
     }
     boolean clustered = product != Product.JDBC && product != Product.THREAD_POOL;
     try (Cluster cluster = new Cluster(product, clustered ? 3 : 1, workload)) {
@@ -49,7 +49,7 @@ record WorkloadCalls(String name, Workload workload, Product peer) implements Ro
     }
   }
 
-  private void createSchema() throws SQLException {
+  static void createSchema(Workload workload) throws SQLException {
     if (workload.database().isEmpty()) {
       throw new IllegalArgumentException("give -Ddatabase=<JDBC URL of a PostgreSQL database>");
     }
