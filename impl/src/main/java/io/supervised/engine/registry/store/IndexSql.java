@@ -40,6 +40,11 @@ final class IndexSql {
           parts.stream().flatMap(part -> part.values().stream()).toList());
     }
 
+    /** The expression for the number of rows of this query. */
+    Sql count() {
+      return within("(SELECT COUNT(*) FROM (", ") p)");
+    }
+
     Sql within(String before, String after) {
       return new Sql(before + text + after, values);
     }
@@ -109,12 +114,12 @@ final class IndexSql {
   }
 
   /**
-   * Selects the term, the id and content of the entry, and the content of the state.
+   * Selects the term, the key of the id, the id and content of the entry and of the state, and a check. Without a candidate, one row has only the check.
    *
    * @param selective the position of the sample to start from, or -1
    * @param from inclusive; null to begin with the first
    */
-  Sql candidates(int selective, @Nullable Position from, int limit) {
+  Sql candidates(Sql check, int selective, @Nullable Position from, int limit) {
     List<Sql> where = new ArrayList<>(List.of(bounds(from)));
     direct.stream()
         .filter(each -> each.ranges().size() != 1)
@@ -133,13 +138,14 @@ final class IndexSql {
     }
     String order = " ORDER BY %1$s.term%2$s, %1$s.entity_id%2$s";
     String direction = selection.order().descending() ? " DESC" : "";
-    return Sql.join(" AND ", where)
-        .within(
+    return Sql.join(" LEFT JOIN ", List.of(
+        check.within(
             "SELECT c.term, c.entity_id, c.entry_id, (SELECT content FROM supervised_entry WHERE id = c.entry_id),"
-                + " c.state_id, (SELECT content FROM supervised_entry WHERE id = c.state_id)"
-                + " FROM (SELECT o.term, o.entity_id, o.entry_id, o.state_id FROM supervised_index o WHERE ",
-            order.formatted("o", direction) + dialect.limit(limit) + ") c"
-                + order.formatted("c", direction));
+                + " c.state_id, (SELECT content FROM supervised_entry WHERE id = c.state_id), k.n FROM (SELECT ",
+            " AS n" + dialect.limit(1) + ") k"), // the limit keeps the check from being evaluated for each row
+        Sql.join(" AND ", where).within(
+            "(SELECT o.term, o.entity_id, o.entry_id, o.state_id FROM supervised_index o WHERE ",
+            order.formatted("o", direction) + dialect.limit(limit) + ") c ON 1 = 1" + order.formatted("c", direction))));
   }
 
   /** Merges all bounds on the terms into one range, which a database can always seek. */

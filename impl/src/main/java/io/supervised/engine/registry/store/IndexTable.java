@@ -1,5 +1,6 @@
 package io.supervised.engine.registry.store;
 
+import java.sql.ResultSet;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
@@ -127,15 +128,14 @@ public final class IndexTable {
         selection,
         more,
         after == null ? null : new Position(after.key(), IndexKeys.text(after.id())));
-    for (int repairs = 0; !query(limit, pass::begin); repairs++) {
-      if (repairs == REPAIRS_PER_QUERY
-          || !query(REPAIR_LIMIT, connection -> repair(connection, type, pass.fields))) {
+    int repairs = 0;
+    while (!pass.finished) {
+      if (query(limit, pass::next)) {
+        repairs = 0;
+      } else if (repairs++ == REPAIRS_PER_QUERY || !query(REPAIR_LIMIT, connection -> repair(connection, type, pass.fields))) {
         wanted = true;
         throw query(REPAIR_LIMIT, connection -> progress(connection, type, pass.fields));
       }
-    }
-    while (!pass.finished) {
-      query(limit, pass::next);
     }
     archive.loss().ifPresent(loss -> {
       throw new StateUnavailableException(loss);
@@ -153,7 +153,7 @@ public final class IndexTable {
     @Nullable
     Position from;
 
-    int selective = -1;
+    @Nullable Integer selective;
     int size;
     boolean finished;
 
@@ -167,53 +167,41 @@ public final class IndexTable {
       this.size = wanted == 0 ? MAX_CANDIDATES : Math.min(wanted + 2, MAX_CANDIDATES);
     }
 
-    /** Checks the index and samples the conditions in one statement, and reads the first candidates. Returns false if the index is incomplete. */
-    boolean begin(Connection connection) throws SQLException {
-      IndexSql sql = new IndexSql(type, selection, Dialect.of(connection));
-      fields = sql.fields();
-      List<Sql> probes = new ArrayList<>(sql.samples());
-      int samples = probes.size();
-      probes.add(Sql.of(
-          "SELECT term FROM supervised_index WHERE state_id = ?",
-          definitions.idOf(type.signatures())));
-      probes.addAll(stale(connection, type, fields, 1));
-      List<Long> counts = count(connection, probes);
-      if (counts.get(samples) == 0
-          || counts.stream().skip(samples + 1L).anyMatch(count -> count > 0)) {
-        return false;
-      }
-      selective = counts.stream()
-          .limit(samples)
-          .filter(count -> count < IndexSql.SELECTIVE)
-          .min(Long::compare)
-          .map(counts::indexOf)
-          .orElse(-1);
-      return next(connection);
-    }
-
-    /** Each statement repeats the last candidate of the previous one, because an entity that has moved can have several with one position. */
+    /**
+     * Reads the next candidates, or returns false if the index is incomplete. One statement does both, because a node of another release may
+     * remove terms at any time. It repeats the last candidate, since an entity that has moved can have several with one position.
+     */
     boolean next(Connection connection) throws SQLException {
-      Sql sql =
-          new IndexSql(type, selection, Dialect.of(connection)).candidates(selective, from, size);
+      IndexSql builder = new IndexSql(type, selection, Dialect.of(connection));
+      fields = builder.fields();
+      if (selective == null) {
+        List<Long> counts = count(connection, builder.samples());
+        selective = counts.stream().filter(count -> count < IndexSql.SELECTIVE).min(Long::compare).map(counts::indexOf).orElse(-1);
+      }
+      List<Sql> faults = new ArrayList<>(stale(connection, type, fields, 1).stream().map(Sql::count).toList());
+      faults.add(Sql.of("(SELECT 1 - SIGN(COUNT(*)) FROM supervised_index WHERE state_id = ?)", definitions.idOf(type.signatures())));
+      Sql sql = builder.candidates(Sql.join(" + ", faults), selective, from, size);
       AtomicInteger rows = new AtomicInteger();
       EntryTable.query(connection, sql.text(), sql.values(), row -> {
-        rows.incrementAndGet();
-        if (!finished) {
-          String key = IndexedType.keyOf(StateTerms.key(row.getBytes(1)));
-          from = new Position(key, StateTerms.key(row.getBytes(2)));
-          byte[] entry = row.getBytes(4);
-          byte[] state = row.getBytes(6);
-          finished = entry != null
-              && state != null
-              && !offer(
-                  table.decode(row.getString(3), entry),
-                  table.decode(row.getString(5), state),
-                  key);
+        if (row.getInt(7) == 0) {
+          rows.incrementAndGet();
+          finished = finished || row.getString(3) == null || !read(row);
         }
       });
-      finished |= rows.get() < size;
-      size = MAX_CANDIDATES;
-      return true;
+      if (rows.get() > 0) {
+        finished |= rows.get() < size;
+        size = MAX_CANDIDATES;
+      }
+      return rows.get() > 0;
+    }
+
+    /** Returns whether more are wanted. */
+    private boolean read(ResultSet row) throws SQLException {
+      String key = IndexedType.keyOf(StateTerms.key(row.getBytes(1)));
+      from = new Position(key, StateTerms.key(row.getBytes(2)));
+      byte[] entry = row.getBytes(4);
+      byte[] state = row.getBytes(6);
+      return entry == null || state == null || offer(table.decode(row.getString(3), entry), table.decode(row.getString(5), state), key);
     }
 
     private boolean offer(
@@ -227,11 +215,10 @@ public final class IndexTable {
   }
 
   private static List<Long> count(Connection connection, List<Sql> queries) throws SQLException {
-    Sql sql = Sql.join(
-        ", ",
-        queries.stream()
-            .map(query -> query.within("(SELECT COUNT(*) FROM (", ") p)"))
-            .toList());
+    if (queries.isEmpty()) {
+      return List.of();
+    }
+    Sql sql = Sql.join(", ", queries.stream().map(Sql::count).toList());
     List<Long> counts = new ArrayList<>();
     EntryTable.query(connection, "SELECT " + sql.text(), sql.values(), row -> {
       while (counts.size() < queries.size()) {

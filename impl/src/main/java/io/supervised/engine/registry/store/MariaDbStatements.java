@@ -105,14 +105,16 @@ final class MariaDbStatements extends RowStatements {
             session(row).id(),
             EntryTable.RESERVED,
             Long.toString(ThreadLocalRandom.current().nextLong())));
-    return 1
-        == execute(
-            "UPDATE supervised_entry SET newness = ?, content = ?"
-                + (table.isIndexing()
-                    ? ", " + StateTerms.TYPE + " = NULL, " + StateTerms.DEFINITION + " = NULL"
-                    : "")
-                + " WHERE id = ? AND BINARY newness < ?",
-            List.of(row.newness(), table.content(row), row.id(), row.newness()));
+    StateTerms terms = row.terms();
+    List<@Nullable Object> values = new ArrayList<>(List.of(row.newness(), table.content(row)));
+    String marks = "";
+    if (table.isIndexing()) {
+      marks = ", " + StateTerms.TYPE + " = ?, " + StateTerms.DEFINITION + " = ?";
+      values.add(terms == null ? null : terms.type());
+      values.add(terms == null || terms.type() == null ? null : terms.definition());
+    }
+    values.addAll(List.of(row.id(), row.newness()));
+    return 1 == execute("UPDATE supervised_entry SET newness = ?, content = ?" + marks + " WHERE id = ? AND BINARY newness < ?", values);
   }
 
   /** A previous owner may have locked only the session row so far. */

@@ -1,5 +1,7 @@
 package io.supervised.engine.registry.store;
 
+import static java.util.Objects.requireNonNull;
+import java.util.Map;
 import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.registry.EntryCodec;
@@ -39,7 +41,7 @@ public final class TransactionalRows {
    * @throws SQLException if the outcome is unknown
    */
   public boolean replace(String key, byte @Nullable [] expected, byte[] entry) throws SQLException {
-    Row row = table.row(EntryChange.write(key, entry));
+    Row row = row(key, entry);
     return inOwnTransaction(connection -> {
       RowStatements statements = RowStatements.own(table, connection);
       while (true) { // until the time limit aborts the connection
@@ -63,15 +65,24 @@ public final class TransactionalRows {
    * @throws SQLException also if the connection is not enlisted in a transaction
    */
   public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
-    Row row = table.row(EntryChange.write(key, entry));
+    Row row = row(key, entry);
     try (Connection connection = dataSource.get().getConnection()) {
       if (!isEnlisted(connection)) {
         throw new SQLException(StoreLog.LOG.notEnlisted());
       }
-      return RowStatements.of(table, connection).updateInTransaction(row);
+      boolean updated = RowStatements.of(table, connection).updateInTransaction(row);
+      if (updated && row.changesTerms()) {
+        StateTerms.write(connection, Map.of(row.id(), requireNonNull(row.terms())), id -> true);
+      }
+      return updated;
     } catch (SQLException failed) {
       throw withoutState(failed);
     }
+  }
+
+  private Row row(String key, byte[] entry) {
+    Row row = table.row(EntryChange.write(key, entry));
+    return table.terms().map(terms -> terms.attach(row, null)).orElse(row);
   }
 
   /**
