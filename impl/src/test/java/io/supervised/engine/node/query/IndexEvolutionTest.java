@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The index table across releases of an application, which run one after the other on one database. */
 @Tag("nodes")
-@Tag("proves:entities")
+@Tag("proves:queries")
 class IndexEvolutionTest {
   private final TestDatabase database = new TestDatabase();
 

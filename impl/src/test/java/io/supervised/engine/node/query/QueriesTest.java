@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares queries with a plain filter, for each way in which they run. */
 @Tag("nodes")
-@Tag("proves:entities")
+@Tag("proves:queries")
 class QueriesTest {
   private static final List<String> TEXTS = Arrays.asList(
       null,
