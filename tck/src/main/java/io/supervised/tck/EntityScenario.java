@@ -26,11 +26,15 @@ public final class EntityScenario {
     Eventually.holds(() -> assertThat(a.askEntities("isPassivated " + ID)).isEqualTo("true"));
     assertThat(a.askEntities("list")).isEqualTo("2: " + ID + ", season");
     assertThat(b.askEntities("mostPunched 1")).isEqualTo("season=2, " + ID + "=2");
-    assertThat(a.askEntities("isPassivated " + ID)).as("after the listing and the query").isEqualTo("true");
+    assertThat(a.askEntities("isPassivated " + ID))
+        .as("after the listing and the query")
+        .isEqualTo("true");
     assertThat(b.askEntities("punchIfExists " + ID)).isEqualTo(ID + "=3");
 
     assertThat(b.askEntities("delete " + ID)).isEqualTo("true");
-    assertThat(a.askEntities("mostPunched 1")).as("a query after the deletion").isEqualTo("season=2");
+    assertThat(a.askEntities("mostPunched 1"))
+        .as("a query after the deletion")
+        .isEqualTo("season=2");
     assertThat(a.askEntities("punch " + ID)).as("after the deletion").isEqualTo(ID + "=1");
     assertThat(a.askEntities("delete " + ID)).isEqualTo("true");
     assertThat(a.askEntities("delete season")).isEqualTo("true");

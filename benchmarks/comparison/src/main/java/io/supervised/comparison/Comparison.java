@@ -32,8 +32,10 @@ public final class Comparison {
       new Pages("stored-page", 1_000_000, DATABASE, Product.JDBC),
       new Pages("scanned-page", 100_000, "", Product.HAZELCAST),
       new IndexedCalls("no-index", new Workload(Workload.Work.TICKET, true, DATABASE)),
-      new IndexedCalls("unchanged-index", new Workload(Workload.Work.INDEXED_TICKET, true, DATABASE)),
-      new IndexedCalls("changed-index", new Workload(Workload.Work.CHANGING_TICKET, true, DATABASE)),
+      new IndexedCalls(
+          "unchanged-index", new Workload(Workload.Work.INDEXED_TICKET, true, DATABASE)),
+      new IndexedCalls(
+          "changed-index", new Workload(Workload.Work.CHANGING_TICKET, true, DATABASE)),
       new Events(),
       new WakeUps(),
       new Starts(),

@@ -1,8 +1,5 @@
 package io.supervised.comparison;
 
-import java.util.Comparator;
-import java.time.Instant;
-import java.io.Serializable;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.JoinConfig;
@@ -15,7 +12,10 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.topic.ITopic;
+import java.io.Serializable;
+import java.time.Instant;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -113,9 +113,12 @@ final class HazelcastContender implements Contender {
 
   @Override
   public int page(Instant before) {
-    Predicate<Integer, Object> open =
-        Predicates.and(Predicates.equal("status", Ticket.Status.OPEN.name()), Predicates.lessThan("placed", before.getEpochSecond()));
-    return tickets.entrySet(Predicates.pagingPredicate(open, new NewestFirst(), Ticket.PAGE)).size();
+    Predicate<Integer, Object> open = Predicates.and(
+        Predicates.equal("status", Ticket.Status.OPEN.name()),
+        Predicates.lessThan("placed", before.getEpochSecond()));
+    return tickets
+        .entrySet(Predicates.pagingPredicate(open, new NewestFirst(), Ticket.PAGE))
+        .size();
   }
 
   @Override

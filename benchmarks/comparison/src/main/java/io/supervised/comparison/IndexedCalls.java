@@ -19,7 +19,8 @@ record IndexedCalls(String name, Workload workload) implements Row {
       cluster.first().ask("create 0 " + TICKETS);
       BitSet all = new BitSet();
       all.set(0, TICKETS);
-      Turn.warm(cluster, Workload.IN_FLIGHT, all).reportThroughput(name + ", 64 in flight", figures);
+      Turn.warm(cluster, Workload.IN_FLIGHT, all)
+          .reportThroughput(name + ", 64 in flight", figures);
     }
   }
 }

@@ -1,16 +1,16 @@
 package io.supervised.comparison;
 
-import java.util.ArrayList;
-import java.time.Instant;
-import java.util.List;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import javax.sql.DataSource;
 
 /** A row for each counter; a call is SELECT FOR UPDATE, UPDATE and COMMIT. An order is read and written as 1 kB, without serializing it. */
@@ -60,13 +60,17 @@ final class JdbcContender extends PooledContender {
   public int page(Instant before) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select = connection.prepareStatement(
-            "SELECT id, customer, placed FROM ticket WHERE status = ? AND placed < ? ORDER BY placed DESC LIMIT " + Ticket.PAGE)) {
+            "SELECT id, customer, placed FROM ticket WHERE status = ? AND placed < ? ORDER BY placed DESC LIMIT "
+                + Ticket.PAGE)) {
       select.setString(1, Ticket.Status.OPEN.name());
       select.setObject(2, before.atOffset(ZoneOffset.UTC));
       List<SupervisedTickets.Found> page = new ArrayList<>();
       try (ResultSet rows = select.executeQuery()) {
         while (rows.next()) {
-          page.add(new SupervisedTickets.Found(rows.getString(1), rows.getString(2), rows.getObject(3, OffsetDateTime.class).toInstant()));
+          page.add(new SupervisedTickets.Found(
+              rows.getString(1),
+              rows.getString(2),
+              rows.getObject(3, OffsetDateTime.class).toInstant()));
         }
       }
       return page.size();

@@ -44,7 +44,8 @@ record Pages(String name, int usualTickets, String database, Product peer) imple
       tables.loadPlain(tickets);
       return;
     }
-    try (Cluster cluster = new Cluster(product, 1, new Workload(Workload.Work.IDLE_TICKET, true, database))) {
+    try (Cluster cluster =
+        new Cluster(product, 1, new Workload(Workload.Work.IDLE_TICKET, true, database))) {
       cluster.first().ask("create 0 1");
       Waiting.until("the passivation of the first ticket", tables::haveOriginal);
       cluster.shrink();

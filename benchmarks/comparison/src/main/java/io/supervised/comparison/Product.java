@@ -19,7 +19,10 @@ enum Product {
   /** One for this process. */
   Contender contender() {
     return switch (this) {
-      case SUPERVISED -> Workload.ofThisNode().work().isTicket() ? new SupervisedTickets() : new SupervisedContender();
+      case SUPERVISED ->
+        Workload.ofThisNode().work().isTicket()
+            ? new SupervisedTickets()
+            : new SupervisedContender();
       case JGROUPS -> new JGroupsContender();
       case INFINISPAN -> new InfinispanContender();
       case PEKKO -> new PekkoContender();

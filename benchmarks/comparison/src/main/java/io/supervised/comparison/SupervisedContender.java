@@ -34,7 +34,8 @@ final class SupervisedContender implements Contender {
   private static final String PREFIX = "counter-";
 
   private static final Workload WORKLOAD = Workload.ofThisNode();
-  private final SeContainer container = container(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class, TickTopic.class);
+  private final SeContainer container =
+      container(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class, TickTopic.class);
   private final Supervisor supervisor = container.select(Supervisor.class).get();
 
   /** What the supervised beans share. */

@@ -17,8 +17,10 @@ final class SupervisedTickets implements Contender {
   private static final Workload.Work WORK = Workload.ofThisNode().work();
   private static final int BATCH = 256;
 
-  private final Class<? extends Base> bean = WORK == Workload.Work.TICKET ? PlainTicket.class : IndexedTicket.class;
-  private final SeContainer container = SupervisedContender.container(bean, SupervisedContender.Database.class);
+  private final Class<? extends Base> bean =
+      WORK == Workload.Work.TICKET ? PlainTicket.class : IndexedTicket.class;
+  private final SeContainer container =
+      SupervisedContender.container(bean, SupervisedContender.Database.class);
   private final Supervisor supervisor = container.select(Supervisor.class).get();
   private final Entities<? extends Base> tickets = supervisor.entities(bean);
 
@@ -34,7 +36,10 @@ final class SupervisedTickets implements Contender {
 
     public long open(int number) {
       Ticket ticket = Ticket.of(number);
-      set(Ticket.Status.valueOf(ticket.status()), ticket.customer(), Instant.ofEpochSecond(ticket.placed()));
+      set(
+          Ticket.Status.valueOf(ticket.status()),
+          ticket.customer(),
+          Instant.ofEpochSecond(ticket.placed()));
       return visits;
     }
 
@@ -45,9 +50,14 @@ final class SupervisedTickets implements Contender {
 
   @SupervisedEntity(name = "ticket")
   public static class PlainTicket extends Base {
-    @Keep Ticket.Status status = Ticket.Status.OPEN;
-    @Keep String customer = "";
-    @Keep Instant placed = Instant.EPOCH;
+    @Keep
+    Ticket.Status status = Ticket.Status.OPEN;
+
+    @Keep
+    String customer = "";
+
+    @Keep
+    Instant placed = Instant.EPOCH;
 
     @Override
     void set(Ticket.Status status, String customer, Instant placed) {
@@ -59,9 +69,17 @@ final class SupervisedTickets implements Contender {
 
   @SupervisedEntity(name = "ticket")
   public static class IndexedTicket extends Base {
-    @Keep @Indexed Ticket.Status status = Ticket.Status.OPEN;
-    @Keep @Indexed String customer = "";
-    @Keep @Indexed Instant placed = Instant.EPOCH;
+    @Keep
+    @Indexed
+    Ticket.Status status = Ticket.Status.OPEN;
+
+    @Keep
+    @Indexed
+    String customer = "";
+
+    @Keep
+    @Indexed
+    Instant placed = Instant.EPOCH;
 
     @Override
     void set(Ticket.Status status, String customer, Instant placed) {
@@ -81,14 +99,18 @@ final class SupervisedTickets implements Contender {
 
   @Override
   public void join(int node, int size) throws Exception {
-    Waiting.until("a cluster of " + size, () -> supervisor.nodes().size() == size && supervisor.hasQuorum());
+    Waiting.until(
+        "a cluster of " + size, () -> supervisor.nodes().size() == size && supervisor.hasQuorum());
   }
 
   @Override
   public void create(int from, int to) {
     for (int first = from; first < to; first += BATCH) {
       IntStream.range(first, Math.min(first + BATCH, to))
-          .mapToObj(number -> tickets.child(Ticket.id(number)).callAsync(ticket -> ticket.open(number)).toCompletableFuture())
+          .mapToObj(number -> tickets
+              .child(Ticket.id(number))
+              .callAsync(ticket -> ticket.open(number))
+              .toCompletableFuture())
           .toList()
           .forEach(CompletableFuture::join);
     }
@@ -101,7 +123,8 @@ final class SupervisedTickets implements Contender {
 
   @Override
   public int page(Instant before) {
-    return tickets.query()
+    return tickets
+        .query()
         .equalTo("status", Ticket.Status.OPEN)
         .lessThan("placed", before)
         .orderByDescending("placed")

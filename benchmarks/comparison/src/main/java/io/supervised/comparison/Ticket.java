@@ -27,11 +27,15 @@ record Ticket(String status, String customer, long placed) {
   }
 
   static Ticket of(int number) {
-    return new Ticket(Status.values()[number % Status.values().length].name(), "c%07d".formatted(number % CUSTOMERS), FIRST_PLACED + number);
+    return new Ticket(
+        Status.values()[number % Status.values().length].name(),
+        "c%07d".formatted(number % CUSTOMERS),
+        FIRST_PLACED + number);
   }
 
   /** A time before which at least half of so many tickets were placed. */
   static Instant bound(int tickets) {
-    return Instant.ofEpochSecond(FIRST_PLACED + ThreadLocalRandom.current().nextInt(tickets / 2, tickets));
+    return Instant.ofEpochSecond(
+        FIRST_PLACED + ThreadLocalRandom.current().nextInt(tickets / 2, tickets));
   }
 }

@@ -64,7 +64,8 @@ record TicketTables(String url) {
   /** The peer has an index on each column, as the entity has. */
   void loadPlain(int count) throws SQLException {
     execute(List.of(
-        "CREATE UNLOGGED TABLE ticket AS SELECT name AS id, status, customer, to_timestamp(placed) AS placed FROM (" + tickets(0, count) + ") t",
+        "CREATE UNLOGGED TABLE ticket AS SELECT name AS id, status, customer, to_timestamp(placed) AS placed FROM ("
+            + tickets(0, count) + ") t",
         "ALTER TABLE ticket ADD PRIMARY KEY (id)",
         "CREATE INDEX ON ticket (status)",
         "CREATE INDEX ON ticket (customer)",
@@ -76,15 +77,19 @@ record TicketTables(String url) {
   boolean haveOriginal() throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();
-        ResultSet found = statement.executeQuery("SELECT 1 FROM supervised_entry WHERE status = 1 AND EXISTS"
-            + " (SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('supervised_entry_states') AND indisvalid)")) {
+        ResultSet found = statement.executeQuery(
+            "SELECT 1 FROM supervised_entry WHERE status = 1 AND EXISTS"
+                + " (SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('supervised_entry_states') AND indisvalid)")) {
       return found.next();
     }
   }
 
   /** No node may run meanwhile. */
   void copyOriginal(int count) throws Exception {
-    List<String> preparation = new ArrayList<>(List.of(FUNCTIONS, "ALTER TABLE supervised_entry SET UNLOGGED", "ALTER TABLE supervised_index SET UNLOGGED"));
+    List<String> preparation = new ArrayList<>(List.of(
+        FUNCTIONS,
+        "ALTER TABLE supervised_entry SET UNLOGGED",
+        "ALTER TABLE supervised_index SET UNLOGGED"));
     List<String> entries = new ArrayList<>(List.of(ENTRIES.formatted(tickets(1, count))));
     List<String> terms = new ArrayList<>(List.of(TERMS.formatted(tickets(1, count))));
     try (Connection connection = connect();
@@ -100,7 +105,8 @@ record TicketTables(String url) {
     execute(preparation);
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
-      for (Future<Boolean> table : threads.invokeAll(List.<Callable<Boolean>>of(() -> execute(entries), () -> execute(terms)))) {
+      for (Future<Boolean> table : threads.invokeAll(
+          List.<Callable<Boolean>>of(() -> execute(entries), () -> execute(terms)))) {
         table.get();
       }
     } finally {

@@ -1,16 +1,14 @@
 package com.example.shop;
 
 import io.supervised.CallerIdentity;
+import io.supervised.Entities;
 import io.supervised.EntityQuery;
 import io.supervised.QueryPage;
-import jakarta.ws.rs.BadRequestException;
-import jakarta.ws.rs.QueryParam;
-import java.time.Instant;
-import io.supervised.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -20,7 +18,9 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import java.util.List;
 
 /** Orders over HTTP. Every request can go to any node, and is safe to retry. */
@@ -48,10 +48,13 @@ public class OrderResource {
   /** The caller's orders, newest first. A query calls no entity, so it must restrict the user itself. */
   @GET
   @Path("own/search")
-  public QueryPage<Row> search(@QueryParam("status") Order.Status status, @QueryParam("from") String cursor) {
-    EntityQuery own = orders.query().equalTo("customer", caller.name().orElseThrow()).orderByDescending("placed");
+  public QueryPage<Row> search(
+      @QueryParam("status") Order.Status status, @QueryParam("from") String cursor) {
+    EntityQuery own =
+        orders.query().equalTo("customer", caller.name().orElseThrow()).orderByDescending("placed");
     try {
-      return (status == null ? own : own.equalTo("status", status)).page(Row.class, cursor, PAGE_SIZE);
+      return (status == null ? own : own.equalTo("status", status))
+          .page(Row.class, cursor, PAGE_SIZE);
     } catch (IllegalArgumentException invalidCursor) {
       throw new BadRequestException(Problems.response(400, "'from' is not the 'next' of a page"));
     }

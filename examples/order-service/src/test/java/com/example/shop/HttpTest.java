@@ -49,7 +49,8 @@ class HttpTest {
     expect(400, "PUT", "orders/2", "", "{");
     expect(404, "GET", "orders/2", "", "");
     assertEquals("[\"1\"]", expect(200, "GET", "orders", "", ""));
-    assertTrue(expect(200, "GET", "orders/own/search?status=PAID", "", "").contains("\"id\":\"1\""));
+    assertTrue(
+        expect(200, "GET", "orders/own/search?status=PAID", "", "").contains("\"id\":\"1\""));
     assertEquals("{\"rows\":[]}", expect(200, "GET", "orders/own/search?status=CANCELLED", "", ""));
     expect(400, "GET", "orders/own/search?from=1", "", "");
     assertEquals("{\"available\":7}", expect(200, "GET", "stock/tea", "", ""));

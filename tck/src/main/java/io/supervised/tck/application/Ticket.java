@@ -1,7 +1,7 @@
 package io.supervised.tck.application;
 
-import io.supervised.Indexed;
 import io.supervised.ChildContext;
+import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import jakarta.inject.Inject;

@@ -40,7 +40,13 @@ public class TicketOffice {
       case "list" ->
         tickets.count() + ": " + tickets.ids().sorted().collect(Collectors.joining(", "));
       case "mostPunched" ->
-        tickets.query().greaterThan("count", Integer.valueOf(id)).orderByDescending("count").page(Punched.class, null, 10).rows().stream()
+        tickets
+            .query()
+            .greaterThan("count", Integer.valueOf(id))
+            .orderByDescending("count")
+            .page(Punched.class, null, 10)
+            .rows()
+            .stream()
             .map(row -> row.id() + "=" + row.count())
             .collect(Collectors.joining(", "));
       case "isPassivated" ->

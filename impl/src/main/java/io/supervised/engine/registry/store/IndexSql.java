@@ -138,14 +138,19 @@ final class IndexSql {
     }
     String order = " ORDER BY %1$s.term%2$s, %1$s.entity_id%2$s";
     String direction = selection.order().descending() ? " DESC" : "";
-    return Sql.join(" LEFT JOIN ", List.of(
-        check.within(
-            "SELECT c.term, c.entity_id, c.entry_id, (SELECT content FROM supervised_entry WHERE id = c.entry_id),"
-                + " c.state_id, (SELECT content FROM supervised_entry WHERE id = c.state_id), k.n FROM (SELECT ",
-            " AS n" + dialect.limit(1) + ") k"), // the limit keeps the check from being evaluated for each row
-        Sql.join(" AND ", where).within(
-            "(SELECT o.term, o.entity_id, o.entry_id, o.state_id FROM supervised_index o WHERE ",
-            order.formatted("o", direction) + dialect.limit(limit) + ") c ON 1 = 1" + order.formatted("c", direction))));
+    return Sql.join(
+        " LEFT JOIN ",
+        List.of(
+            check.within(
+                "SELECT c.term, c.entity_id, c.entry_id, (SELECT content FROM supervised_entry WHERE id = c.entry_id),"
+                    + " c.state_id, (SELECT content FROM supervised_entry WHERE id = c.state_id), k.n FROM (SELECT ",
+                " AS n" + dialect.limit(1)
+                    + ") k"), // the limit keeps the check from being evaluated for each row
+            Sql.join(" AND ", where)
+                .within(
+                    "(SELECT o.term, o.entity_id, o.entry_id, o.state_id FROM supervised_index o WHERE ",
+                    order.formatted("o", direction) + dialect.limit(limit) + ") c ON 1 = 1"
+                        + order.formatted("c", direction))));
   }
 
   /** Merges all bounds on the terms into one range, which a database can always seek. */

@@ -1,6 +1,5 @@
 package io.supervised.engine.registry.store;
 
-import java.sql.ResultSet;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
@@ -18,6 +17,7 @@ import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.store.IndexSql.Sql;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -132,7 +132,8 @@ public final class IndexTable {
     while (!pass.finished) {
       if (query(limit, pass::next)) {
         repairs = 0;
-      } else if (repairs++ == REPAIRS_PER_QUERY || !query(REPAIR_LIMIT, connection -> repair(connection, type, pass.fields))) {
+      } else if (repairs++ == REPAIRS_PER_QUERY
+          || !query(REPAIR_LIMIT, connection -> repair(connection, type, pass.fields))) {
         wanted = true;
         throw query(REPAIR_LIMIT, connection -> progress(connection, type, pass.fields));
       }
@@ -153,7 +154,9 @@ public final class IndexTable {
     @Nullable
     Position from;
 
-    @Nullable Integer selective;
+    @Nullable
+    Integer selective;
+
     int size;
     boolean finished;
 
@@ -176,10 +179,17 @@ public final class IndexTable {
       fields = builder.fields();
       if (selective == null) {
         List<Long> counts = count(connection, builder.samples());
-        selective = counts.stream().filter(count -> count < IndexSql.SELECTIVE).min(Long::compare).map(counts::indexOf).orElse(-1);
+        selective = counts.stream()
+            .filter(count -> count < IndexSql.SELECTIVE)
+            .min(Long::compare)
+            .map(counts::indexOf)
+            .orElse(-1);
       }
-      List<Sql> faults = new ArrayList<>(stale(connection, type, fields, 1).stream().map(Sql::count).toList());
-      faults.add(Sql.of("(SELECT 1 - SIGN(COUNT(*)) FROM supervised_index WHERE state_id = ?)", definitions.idOf(type.signatures())));
+      List<Sql> faults = new ArrayList<>(
+          stale(connection, type, fields, 1).stream().map(Sql::count).toList());
+      faults.add(Sql.of(
+          "(SELECT 1 - SIGN(COUNT(*)) FROM supervised_index WHERE state_id = ?)",
+          definitions.idOf(type.signatures())));
       Sql sql = builder.candidates(Sql.join(" + ", faults), selective, from, size);
       AtomicInteger rows = new AtomicInteger();
       EntryTable.query(connection, sql.text(), sql.values(), row -> {
@@ -201,7 +211,10 @@ public final class IndexTable {
       from = new Position(key, StateTerms.key(row.getBytes(2)));
       byte[] entry = row.getBytes(4);
       byte[] state = row.getBytes(6);
-      return entry == null || state == null || offer(table.decode(row.getString(3), entry), table.decode(row.getString(5), state), key);
+      return entry == null
+          || state == null
+          || offer(
+              table.decode(row.getString(3), entry), table.decode(row.getString(5), state), key);
     }
 
     private boolean offer(

@@ -114,7 +114,11 @@ final class MariaDbStatements extends RowStatements {
       values.add(terms == null || terms.type() == null ? null : terms.definition());
     }
     values.addAll(List.of(row.id(), row.newness()));
-    return 1 == execute("UPDATE supervised_entry SET newness = ?, content = ?" + marks + " WHERE id = ? AND BINARY newness < ?", values);
+    return 1
+        == execute(
+            "UPDATE supervised_entry SET newness = ?, content = ?" + marks
+                + " WHERE id = ? AND BINARY newness < ?",
+            values);
   }
 
   /** A previous owner may have locked only the session row so far. */

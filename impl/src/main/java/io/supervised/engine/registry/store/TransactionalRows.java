@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.store;
 
 import static java.util.Objects.requireNonNull;
-import java.util.Map;
+
 import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.registry.EntryCodec;
@@ -9,6 +9,7 @@ import io.supervised.engine.registry.store.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;

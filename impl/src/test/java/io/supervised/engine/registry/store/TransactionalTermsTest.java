@@ -1,51 +1,54 @@
 package io.supervised.engine.registry.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import io.supervised.engine.registry.ChildEntry;
-import java.time.Clock;
-import java.sql.Connection;
-import javax.sql.DataSource;
+
+import io.supervised.Token;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
-import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.codec.tree.NodeKind;
+import io.supervised.engine.codec.tree.Shape;
+import io.supervised.engine.codec.tree.StateDocument;
+import io.supervised.engine.codec.tree.TreeNode;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.testing.TestTimeouts;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.supervised.engine.codec.tree.NodeKind;
-import io.supervised.engine.registry.RegistryKey;
-import java.sql.SQLException;
-import io.supervised.engine.codec.index.Selection;
-import io.supervised.engine.codec.tree.Shape;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.codec.tree.StateDocument;
+import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
-import io.supervised.engine.testing.TestTimeouts;
-import io.supervised.Token;
-import io.supervised.engine.codec.tree.TreeNode;
-import java.util.UUID;
-import io.supervised.engine.registry.Version;
 
 /** A state that is written in the application's transaction takes its indexed values along. */
 class TransactionalTermsTest {
   private static final String KEY = RegistryKey.stateOf("order/1");
-  private static final IndexSchema SCHEMA = new IndexSchema(List.of(new IndexedField("total", List.of(), "Integer", false, Map.of())), 0);
-  private static final IndexedType ORDER = new IndexedType("shop", "order/", SCHEMA, new IndexedType.Reader() {
-    @Override
-    public IndexedValues values(String name, Snapshot state) {
-      return SCHEMA.read(state).orElseThrow();
-    }
+  private static final IndexSchema SCHEMA =
+      new IndexSchema(List.of(new IndexedField("total", List.of(), "Integer", false, Map.of())), 0);
+  private static final IndexedType ORDER =
+      new IndexedType("shop", "order/", SCHEMA, new IndexedType.Reader() {
+        @Override
+        public IndexedValues values(String name, Snapshot state) {
+          return SCHEMA.read(state).orElseThrow();
+        }
 
-    @Override
-    public String id(String name) {
-      return "1";
-    }
-  });
+        @Override
+        public String id(String name) {
+          return "1";
+        }
+      });
 
   private volatile Connection transaction;
 
@@ -65,8 +68,11 @@ class TransactionalTermsTest {
   }
 
   private void check(DataSource database) throws SQLException {
-    DataSource source = TestDatabase.sourceOf(() -> transaction == null ? database.getConnection() : TestDatabase.overriding(transaction, "close", open -> {}));
-    Store store = Store.in(() -> source, "shop", 4, Clock.systemUTC()).with(new FailurePolicy(true, TestTimeouts.SOON));
+    DataSource source = TestDatabase.sourceOf(() -> transaction == null
+        ? database.getConnection()
+        : TestDatabase.overriding(transaction, "close", open -> {}));
+    Store store = Store.in(() -> source, "shop", 4, Clock.systemUTC())
+        .with(new FailurePolicy(true, TestTimeouts.SOON));
     store.indexValuesOf(List.of(ORDER));
     store.open("a", key -> 0);
     TransactionalRows rows = store.transactionalRows().orElseThrow();
@@ -87,9 +93,15 @@ class TransactionalTermsTest {
   }
 
   private static byte[] state(int total) {
-    byte[] state = new StateDocument(new TreeNode(Shape.of(NodeKind.OBJECT, "@Keep", "total"), total), Map.of()).write(1_000);
+    byte[] state = new StateDocument(
+            new TreeNode(Shape.of(NodeKind.OBJECT, "@Keep", "total"), total), Map.of())
+        .write(1_000);
     Version version = new Version(new Token(1, "", 1, 0), total);
-    return EntryCodec.of(new ChildEntry(new DesiredState.SavedState(new UUID(1, 1), new Snapshot(0, state)), version, version, null));
+    return EntryCodec.of(new ChildEntry(
+        new DesiredState.SavedState(new UUID(1, 1), new Snapshot(0, state)),
+        version,
+        version,
+        null));
   }
 
   /** Only the terms of a state that names a definition count. */
@@ -102,6 +114,8 @@ class TransactionalTermsTest {
           List.of(),
           row -> terms.add(StateTerms.key(row.getBytes(1))));
     }
-    assertThat(terms).containsExactlyInAnyOrder(ORDER.term(Selection.BY_ID, IndexKeys.NULL), ORDER.term(0, IndexKeys.of(total)));
+    assertThat(terms)
+        .containsExactlyInAnyOrder(
+            ORDER.term(Selection.BY_ID, IndexKeys.NULL), ORDER.term(0, IndexKeys.of(total)));
   }
 }
