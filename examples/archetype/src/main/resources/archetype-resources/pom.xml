@@ -46,6 +46,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.microprofile.config</groupId>
+      <artifactId>microprofile-config-api</artifactId>
+      <version>{{microprofile-config-api.version}}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- Infinispan would bring it into the WAR -->
       <groupId>jakarta.transaction</groupId>
       <artifactId>jakarta.transaction-api</artifactId>
