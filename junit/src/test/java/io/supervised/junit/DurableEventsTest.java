@@ -222,6 +222,7 @@ class DurableEventsTest {
     TestNode victim = cluster.nodeOf("parcel/passivated");
     TestNode survivor = cluster.another(victim);
     victim.kill();
+    assertThat(parcels(survivor).ifExists("passivated")).isEmpty();
     FAILING.removeAll(ids);
     cluster.elapse(Duration.ofDays(2));
     assertThat(ids.stream().map(DurableEventsTest::recorded))

@@ -69,7 +69,10 @@ public final class EntityLife {
     if (isStalled() && child.isTerminating()) {
       return Presence.ENDED;
     }
-    return isAboutToEnd() ? Presence.ENDING : Presence.PRESENT;
+    // A deletion that waits for durable events is acknowledged, so it counts before this activation
+    // has written it again.
+    boolean deleted = keeper != null && hasEvents() && Ledger.isTerminating(keeper.checkpoint());
+    return isAboutToEnd() || deleted ? Presence.ENDING : Presence.PRESENT;
   }
 
   /** Such an entity answers no call, so a lookup had better wait for its end. The wait is short, because a receiver may be the one that asks. */
@@ -84,7 +87,10 @@ public final class EntityLife {
 
   /** Whether the entry alone does not tell that the entity exists. */
   boolean dependsOnRecord() {
-    return !creation().isReplicated() || isPastExpiry();
+    return !creation().isReplicated()
+        || isPastExpiry()
+        || (!child.host().deliveries().observers().all().isEmpty()
+            && child.bean().entity().isPresent());
   }
 
   /** Whether the activation must end with a termination instead of a passivation. */
