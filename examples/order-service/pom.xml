@@ -40,6 +40,11 @@
       <groupId>io.supervised</groupId>
       <artifactId>supervised-cdi-extension</artifactId>
     </dependency>
+    <dependency>
+      <!-- reads the cron expression of the standing order -->
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>jakarta.platform</groupId>

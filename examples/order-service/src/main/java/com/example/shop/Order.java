@@ -10,7 +10,9 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import io.supervised.event.Durable;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Positive;
 import java.time.Duration;
@@ -20,7 +22,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * One order: it reserves stock, waits for the payment, and releases the stock if none arrives. Each
- * method commits its state, reminders and messages together or not at all.
+ * method commits its state, reminders, messages and events together or not at all.
  */
 @SupervisedEntity
 public class Order {
@@ -47,6 +49,8 @@ public class Order {
 
   public record PaymentOverdue() {}
 
+  public record Changed(String order, Status status) {}
+
   @Inject
   ChildContext self;
 
@@ -55,6 +59,10 @@ public class Order {
 
   @Inject
   Entities<Stock> stocks;
+
+  @Inject
+  @Durable
+  Event<Changed> changed;
 
   @Inject
   @ConfigProperty(name = "shop.payment-timeout")
@@ -87,7 +95,7 @@ public class Order {
       customer = caller.name().orElseThrow();
       placed = Instant.now();
       item = wanted;
-      status = Status.RESERVING;
+      become(Status.RESERVING);
       self.sendReliably(stock(), new Stock.Reserve(self.id(), item.quantity()));
     }
     return summary();
@@ -96,10 +104,10 @@ public class Order {
   @Receive
   void reserved(Reservation reservation) {
     if (reservation.granted()) {
-      status = Status.AWAITING_PAYMENT;
+      become(Status.AWAITING_PAYMENT);
       self.remind(TIMEOUT, paymentTimeout, new PaymentOverdue());
     } else {
-      status = Status.OUT_OF_STOCK;
+      become(Status.OUT_OF_STOCK);
     }
   }
 
@@ -108,7 +116,7 @@ public class Order {
   public Summary pay(@IdempotencyKey String key) {
     expectCustomer();
     expect(Status.AWAITING_PAYMENT);
-    status = Status.PAID;
+    become(Status.PAID);
     receipt = UUID.randomUUID().toString();
     self.cancelReminder(TIMEOUT);
     self.sendReliably(stock(), new Stock.Sold(receipt, item.quantity()));
@@ -117,7 +125,7 @@ public class Order {
 
   @Receive
   void cancel(PaymentOverdue overdue) {
-    status = Status.CANCELLED;
+    become(Status.CANCELLED);
     self.sendReliably(stock(), new Stock.Release(item.quantity()));
   }
 
@@ -126,6 +134,11 @@ public class Order {
   public Summary summary() {
     expectCustomer();
     return new Summary(status, item, receipt);
+  }
+
+  private void become(Status next) {
+    status = next;
+    changed.fire(new Changed(self.id(), next));
   }
 
   private Child<Stock> stock() {

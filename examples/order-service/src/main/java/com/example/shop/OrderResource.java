@@ -20,8 +20,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** Orders over HTTP. Every request can go to any node, and is safe to retry. */
 @Path("orders")
@@ -38,6 +40,9 @@ public class OrderResource {
 
   @Inject
   CallerIdentity caller;
+
+  @Inject
+  History history;
 
   /** The ids of all orders. A service with many orders would return pages. */
   @GET
@@ -72,6 +77,26 @@ public class OrderResource {
   @Path("{id}")
   public Order.Summary get(@PathParam("id") @Identifier String id) {
     return existing(id).summary();
+  }
+
+  /** Answers once the stock has granted or refused the reservation. No thread waits meanwhile. */
+  @GET
+  @Path("{id}/reservation")
+  public CompletionStage<Order.Summary> reservation(@PathParam("id") @Identifier String id) {
+    existing(id); // the first read would create the order
+    return orders
+        .child(id)
+        .await(
+            Order::summary,
+            summary -> summary.status() != Order.Status.RESERVING,
+            Duration.ofSeconds(20));
+  }
+
+  @GET
+  @Path("{id}/history")
+  public List<HistoryEntry> history(@PathParam("id") @Identifier String id) {
+    existing(id).summary(); // refuses other customers
+    return history.of(id);
   }
 
   @POST

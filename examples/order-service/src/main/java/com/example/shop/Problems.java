@@ -8,6 +8,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Maps exceptions to {@code application/problem+json} responses. */
@@ -25,6 +26,14 @@ public final class Problems {
   /** Failed calls, for example 503 without a quorum and 409 for a reused key. */
   @Provider
   public static class FailedCall extends SupervisedExceptionMapper {}
+
+  @Provider
+  public static class StillWaiting implements ExceptionMapper<TimeoutException> {
+    @Override
+    public Response toResponse(TimeoutException exception) {
+      return response(504, "The stock has not answered yet");
+    }
+  }
 
   @Provider
   public static class WrongStatus implements ExceptionMapper<OrderStatusException> {

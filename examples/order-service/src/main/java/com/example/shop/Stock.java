@@ -10,6 +10,7 @@ import io.supervised.SupervisedEntity;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.time.ZoneOffset;
 
 /** The stock of one product. Its calls run one at a time, so it never oversells. */
 @SupervisedEntity
@@ -20,6 +21,8 @@ public class Stock {
   public record Release(int quantity) {}
 
   public record Sold(String receipt, int quantity) {}
+
+  public record Delivery(int quantity) {}
 
   public record Report(long available, long sold) {}
 
@@ -40,6 +43,17 @@ public class Stock {
   public long restock(@IdempotencyKey String key, int quantity) {
     available += quantity;
     return available;
+  }
+
+  /** Adds units every Monday at 06:00 UTC, in place of the previous standing order. */
+  @RolesAllowed("manager")
+  public void restockWeekly(int quantity) {
+    self.remindByCron("standing-order", "0 6 * * MON", ZoneOffset.UTC, new Delivery(quantity));
+  }
+
+  @Receive
+  void delivered(Delivery delivery) {
+    available += delivery.quantity();
   }
 
   @Receive

@@ -10,6 +10,7 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
@@ -41,5 +42,12 @@ public class StockResource {
       @HeaderParam("Idempotency-Key") @Identifier String key,
       @NotNull @Valid Units units) {
     return new Level(stocks.get(sku).restock(key, units.quantity()));
+  }
+
+  @PUT
+  @Path("weekly")
+  @Consumes(MediaType.APPLICATION_JSON)
+  public void restockWeekly(@PathParam("sku") @Identifier String sku, @NotNull @Valid Units units) {
+    stocks.get(sku).restockWeekly(units.quantity());
   }
 }

@@ -48,6 +48,8 @@ class HttpTest {
     expect(400, "PUT", "orders/2", "", "{\"sku\":\"tea\",\"quantity\":-1}");
     expect(400, "PUT", "orders/2", "", "{");
     expect(404, "GET", "orders/2", "", "");
+    expect(200, "GET", "orders/1/history", "", "");
+    expect(204, "PUT", "stock/coffee/weekly", "", "{\"quantity\":5}");
     assertEquals("[\"1\"]", expect(200, "GET", "orders", "", ""));
     assertTrue(
         expect(200, "GET", "orders/own/search?status=PAID", "", "").contains("\"id\":\"1\""));

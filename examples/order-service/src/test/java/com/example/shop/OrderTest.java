@@ -6,6 +6,7 @@ import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,13 @@ class OrderTest {
     order(node, "paid").place(new Order.Item("tea", 2));
     order(node, "unpaid").place(new Order.Item("tea", 3));
     order(node, "large").place(new Order.Item("tea", 11));
+    assertEquals(
+        Order.Status.OUT_OF_STOCK,
+        node.get(OrderResource.class)
+            .reservation("large")
+            .toCompletableFuture()
+            .join()
+            .status());
     cluster.awaitDeliveries();
     Order.Summary paid = order(node, "paid").pay("payment-1");
     assertEquals(5, tea(node).available());
@@ -33,6 +41,15 @@ class OrderTest {
     assertEquals(Order.Status.OUT_OF_STOCK, order(survivor, "large").summary().status());
     assertEquals(paid, order(survivor, "paid").pay("payment-1"));
     assertEquals(8, tea(survivor).available());
+    assertEquals(
+        List.of("RESERVING", "AWAITING_PAYMENT", "CANCELLED"),
+        survivor.get(OrderResource.class).history("unpaid").stream()
+            .map(HistoryEntry::getStatus)
+            .toList());
+
+    tea(survivor).restockWeekly(5);
+    cluster.elapse(Duration.ofDays(14));
+    assertEquals(18, tea(survivor).available());
   }
 
   private static Order order(TestNode node, String id) {

@@ -41,6 +41,10 @@ final class ShopWar {
       ClassFiles.besides(Purse.class)
           .addTo(out, CLASSES, file -> file.matches(".*/(Account|Payments|Purse)\\.class"));
       addLibraries(out);
+      for (String cron :
+          List.of("com.cronutils:cron-utils:9.2.1:jar", "org.slf4j:slf4j-api:2.0.7:jar")) {
+        addLibrary(Maven.artifact(cron), out);
+      }
     }
     return war;
   }
@@ -76,8 +80,12 @@ final class ShopWar {
 
   private static void addLibraries(JarFileWriter out) throws IOException {
     for (Path jar : Archives.libraries()) {
-      out.add("WEB-INF/lib/" + jar.getFileName(), Files.readAllBytes(jar));
+      addLibrary(jar, out);
     }
+  }
+
+  private static void addLibrary(Path jar, JarFileWriter out) throws IOException {
+    out.add("WEB-INF/lib/" + jar.getFileName(), Files.readAllBytes(jar));
   }
 
   private static void addFiles(Path root, String prefix, JarFileWriter out) throws IOException {
