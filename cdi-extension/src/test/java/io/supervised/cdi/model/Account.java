@@ -6,6 +6,7 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Durability;
 import io.supervised.FormerNames;
 import io.supervised.IdempotencyKey;
+import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.OverloadedException;
 import io.supervised.Pipelined;
@@ -297,7 +298,24 @@ public abstract class Account implements Payee {
   public static class Ledger extends WithField {}
 
   @SupervisedEntity(passivateAfter = "PT1S", expireAfter = "365d")
-  public static class Wallet extends WithField {}
+  public static class Wallet extends WithField {
+    record Row(String id, int sum, List<Integer> added) {}
+
+    @Keep
+    @Indexed
+    private int sum;
+
+    @Keep
+    @Indexed
+    private List<Integer> added = new ArrayList<>();
+
+    @Override
+    public List<Integer> add(int item) {
+      sum += item;
+      added.add(item);
+      return super.add(item);
+    }
+  }
 
   @Supervised(
       onDemand = true,

@@ -9,6 +9,7 @@ import io.supervised.Child;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildSpec;
 import io.supervised.Entities;
+import io.supervised.EntityQuery;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.PassivatedChild;
@@ -16,6 +17,7 @@ import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -268,6 +270,30 @@ final class ModelRun {
         .toList();
     assertThat(wallets(node).ids()).containsExactlyInAnyOrderElementsOf(ids);
     assertThat(wallets(node).count()).isEqualTo(ids.size());
+    queryEntities(node, ids);
+  }
+
+  private void queryEntities(Supervisor node, List<String> ids) {
+    List<Account.Wallet.Row> rows = ids.stream()
+        .map(id -> {
+          List<Integer> items = model.get(ModelCluster.ENTITY_PREFIX + id).items();
+          return new Account.Wallet.Row(
+              id, items.stream().mapToInt(item -> item).sum(), items);
+        })
+        .filter(row -> row.sum() > 0)
+        .sorted(Comparator.comparing(Account.Wallet.Row::sum).thenComparing(Account.Wallet.Row::id))
+        .toList();
+    EntityQuery all = wallets(node).query();
+    assertThat(all.greaterThan("sum", 0)
+            .orderBy("sum")
+            .page(Account.Wallet.Row.class, null, 10)
+            .rows())
+        .isEqualTo(rows);
+    for (Account.Wallet.Row row : rows) {
+      int item = Collections.max(row.added());
+      assertThat(all.contains("added", item).count())
+          .isEqualTo(rows.stream().filter(other -> other.added().contains(item)).count());
+    }
   }
 
   /** Every node receives the events once and in order; those of earlier failed calls of the child would precede them. */
