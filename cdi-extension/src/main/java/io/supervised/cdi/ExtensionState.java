@@ -31,7 +31,9 @@ import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import java.lang.annotation.Annotation;
 import java.security.Principal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,10 @@ final class ExtensionState {
   private final Deployment deployment = runtime.deployment();
   private final SupervisedPoints points = new SupervisedPoints(deployment.types());
   private final StartupAndShutdown startupAndShutdown = new StartupAndShutdown();
+
+  /** By bean class, because an observer does not know its bean before CDI 4.0, as on TomEE 9. */
+  private final Map<Class<?>, Class<? extends Annotation>> scopes = new ConcurrentHashMap<>();
+
   private @Nullable BeanManager container;
   private @Nullable ClassLoader loader;
 
@@ -80,6 +86,9 @@ final class ExtensionState {
 
   void remember(ProcessBean<?> event) {
     deployment.enabled(event.getBean(), event.getAnnotated());
+    if (event.getAnnotated() instanceof AnnotatedType<?> type) {
+      scopes.putIfAbsent(type.getJavaClass(), event.getBean().getScope());
+    }
   }
 
   <T> void guard(ProcessObserverMethod<T, ?> event) {
@@ -90,7 +99,8 @@ final class ExtensionState {
     boolean usesMetadata = method != null
         && List.of(method.getJavaMember().getParameterTypes()).contains(EventMetadata.class);
     boolean ofChildren = deployment.isSupervised(bean) && method != null && !method.isStatic();
-    if (!ofChildren && runtime.subscribe(event.getObserverMethod(), usesMetadata)) {
+    Class<? extends Annotation> scope = scopes.getOrDefault(bean, Dependent.class);
+    if (!ofChildren && runtime.subscribe(event.getObserverMethod(), scope, usesMetadata)) {
       ClusterObservers.restrict(event);
     } else if (deployment.isSupervised(bean)) {
       ClusterObservers.handOn(event, bean, this::supervisor);

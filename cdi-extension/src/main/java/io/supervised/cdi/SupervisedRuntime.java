@@ -32,6 +32,7 @@ import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import java.lang.annotation.Annotation;
 import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +115,9 @@ public final class SupervisedRuntime {
   }
 
   /** As {@link DurableEvents#subscribe} and {@link ClusterObservers#subscribe}. */
-  public boolean subscribe(ObserverMethod<?> observer, boolean usesMetadata) {
-    return durableEvents.subscribe(observer, usesMetadata, observerProblems::add)
+  public boolean subscribe(
+      ObserverMethod<?> observer, Class<? extends Annotation> scope, boolean usesMetadata) {
+    return durableEvents.subscribe(observer, scope, usesMetadata, observerProblems::add)
         || ClusterObservers.subscribe(observer, usesMetadata, events, observerProblems::add);
   }
 

@@ -15,6 +15,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -52,14 +53,18 @@ public final class DurableEvents {
   /**
    * Subscribes an observer if it asks for durable events, and returns whether it does.
    *
+   * @param scope of the bean that declares the observer
    * @param errors receives the reason why it cannot observe them
    */
   public boolean subscribe(
-      ObserverMethod<?> observer, boolean usesMetadata, Consumer<String> errors) {
+      ObserverMethod<?> observer,
+      Class<? extends Annotation> scope,
+      boolean usesMetadata,
+      Consumer<String> errors) {
     if (!observer.getObservedQualifiers().contains(Durable.Literal.INSTANCE)
         || ApplicationEvents.Forwarder.class.isAssignableFrom(observer.getBeanClass())) {
       return false;
-    } else if (usesMetadata || !isSuitable(observer)) {
+    } else if (usesMetadata || !isSuitable(observer, scope)) {
       errors.accept(DurableLog.LOG.unsuitableDurableObserver(
           observer.getObservedType().getTypeName(), observer.getBeanClass().getName()));
     } else {
@@ -70,16 +75,14 @@ public final class DurableEvents {
   }
 
   /** The container would silently skip a conditional observer, or one whose session is not active. */
-  private static boolean isSuitable(ObserverMethod<?> observer) {
+  private static boolean isSuitable(ObserverMethod<?> observer, Class<? extends Annotation> scope) {
+    NormalScope normal = scope.getAnnotation(NormalScope.class);
     return !observer.isAsync()
         && observer.getTransactionPhase() == TransactionPhase.IN_PROGRESS
         && observer.getReception() == Reception.ALWAYS
         && !observer.getObservedQualifiers().contains(ClusterWide.Literal.INSTANCE)
         && ApplicationEvents.tagsOf(observer).isPresent()
-        && Optional.ofNullable(observer.getDeclaringBean())
-            .map(bean -> bean.getScope().getAnnotation(NormalScope.class))
-            .filter(NormalScope::passivating)
-            .isEmpty();
+        && (normal == null || !normal.passivating());
   }
 
   /** Allows the type of an injected event. */

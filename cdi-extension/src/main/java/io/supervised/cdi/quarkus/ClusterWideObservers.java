@@ -6,14 +6,17 @@ import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
 import jakarta.enterprise.inject.build.compatible.spi.ObserverInfo;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.lang.model.declarations.ParameterInfo;
 import jakarta.enterprise.lang.model.types.Type;
+import java.lang.annotation.Annotation;
 import java.util.List;
 
 /** Takes the observers of the application's cluster-wide and durable events out of Quarkus' notification, and finds them at run time. */
@@ -55,6 +58,12 @@ final class ClusterWideObservers {
 
   private static String name(Type type) {
     return type.isClass() ? type.asClass().declaration().name() : "";
+  }
+
+  /** A synthetic observer has no bean. */
+  static Class<? extends Annotation> scopeOf(ObserverMethod<?> observer) {
+    Bean<?> bean = observer.getDeclaringBean();
+    return bean == null ? Dependent.class : bean.getScope();
   }
 
   /** All observers of the application. CDI has no method that lists them. */

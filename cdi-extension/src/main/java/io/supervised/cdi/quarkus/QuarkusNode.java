@@ -81,7 +81,9 @@ public class QuarkusNode implements ApplicationEvents.Forwarder {
         .forEach(bean -> created.see(bean, new ReflectedType<>(bean.getBeanClass())));
     container.getBeans(Object.class, Any.Literal.INSTANCE).forEach(created::see);
     points.all().forEach(created::see);
-    ClusterWideObservers.all().forEach(observer -> created.subscribe(observer, false));
+    ClusterWideObservers.all()
+        .forEach(
+            observer -> created.subscribe(observer, ClusterWideObservers.scopeOf(observer), false));
     created.configure(container, loader, problems -> {
       throw problems;
     });
