@@ -77,8 +77,6 @@
     <server-tests.phase>none</server-tests.phase>
     <!-- The tests of the module faults check the test harness, not the product -->
     <harness-tests.phase>none</harness-tests.phase>
-    <!-- for modules whose slow tests wait for nodes most of the time -->
-    <waiting-tests.forks>1</waiting-tests.forks>
     <!-- how much of each simulation runs -->
     <simulation.percent>1</simulation.percent>
     <!-- by name, with commas between them, or all -->
@@ -540,7 +538,6 @@
         <slow-tests.phase>test</slow-tests.phase>
         <server-tests.phase>integration-test</server-tests.phase>
         <harness-tests.phase>test</harness-tests.phase>
-        <waiting-tests.forks>2</waiting-tests.forks>
         <simulation.percent>100</simulation.percent>
         <servers>weld-5,openwebbeans-4,wildfly</servers>
         <test.quiet>false</test.quiet>

@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <forkCount>${waiting-tests.forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -12,10 +12,6 @@
   <name>Supervised: JUnit</name>
   <description>Clusters of several nodes in tests of an application, and faults for them</description>
 
-  <properties>
-    <forkCount>${waiting-tests.forks}</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.supervised</groupId>

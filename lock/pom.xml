@@ -12,10 +12,6 @@
   <name>Supervised: locks</name>
   <description>Locks by name, of which each has one holder in the cluster</description>
 
-  <properties>
-    <forkCount>${waiting-tests.forks}</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.supervised</groupId>
