@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildInfo;
 import io.supervised.Durability;
@@ -23,6 +24,7 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeFaults;
+import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -52,11 +54,15 @@ class IsolatedNodeStateTest {
   /** Shortly after the lease expires, and before the data grid's 15 s timeout could have ended anything. */
   private static final Duration AFTER_LEASE_EXPIRY = LEASE.plusSeconds(10);
 
+  /** JGroups suspects a member 10 s after its last heartbeat, of which it sends one every 2 s. */
+  private static final Duration BEFORE_HEARTBEATS_TIME_OUT = Duration.ofSeconds(7);
+
   private static final int LAMPS = 12;
 
   private final List<NodePorts> places = FreeEndpoints.draw(3);
   private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
+  private boolean trustsRefusals;
 
   @AfterEach
   void close() {
@@ -92,6 +98,19 @@ class IsolatedNodeStateTest {
         .untilAsserted(() -> assertThat(lamps)
             .allSatisfy(lamp -> assertThat(supervisor(1).child(Lamp.class, lamp).call(Lamp::uses))
                 .isEqualTo(1)));
+  }
+
+  @Test
+  void a_failover_does_not_wait_for_a_dead_node_whose_grid_ports_are_open() throws Exception {
+    trustsRefusals = true;
+    startCluster();
+    String lamp = supervisor(2).localChildren().iterator().next();
+    supervisor(2).child(Lamp.class, lamp).run(Lamp::use);
+    NodePartition.dieWithOpenGridPorts(requireNonNull(nodes.get(2)));
+    await().atMost(SOON).until(() -> supervisor(0).nodes().size() == 2);
+    Child<Lamp> child = supervisor(0).child(Lamp.class, lamp).within(BEFORE_HEARTBEATS_TIME_OUT);
+    child.runAsync(Lamp::use).toCompletableFuture().join();
+    assertThat(child.call(Lamp::uses)).isEqualTo(2);
   }
 
   private Supervisor supervisor(int number) {
@@ -135,7 +154,7 @@ class IsolatedNodeStateTest {
         false,
         Duration.ofSeconds(60));
     OwnershipOptions ownership =
-        new OwnershipOptions(LEASE, OptionalInt.empty(), false, false, Optional.empty());
+        new OwnershipOptions(LEASE, OptionalInt.empty(), trustsRefusals, false, Optional.empty());
     InstanceFactory lamps = self -> new LampInstance(self, new Lamp(() -> cut(number)));
     SupervisedBean bean = SupervisedBean.of("lamp", Lamp.class, lamps)
         .withInstances(LAMPS)

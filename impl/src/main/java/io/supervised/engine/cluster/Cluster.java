@@ -11,7 +11,6 @@ import io.supervised.engine.cluster.patch.OutdatedWriteRetrier;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
-import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.ReplicaGuard;
@@ -33,7 +32,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.infinispan.Cache;
 import org.infinispan.distribution.ch.ConsistentHash;
 import org.infinispan.distribution.ch.impl.DefaultConsistentHash;
@@ -192,14 +190,11 @@ public final class Cluster {
     return replicas;
   }
 
-  /** Removes the fenced nodes among these previous members from the data grid, where every write would wait for them. Returns at once. */
-  public void evict(List<Member> gone, @Nullable EpochRecord epoch) {
+  /** Removes a fenced or dead node from the data grid, where every write would wait for it, unless it answers a probe. Returns at once. */
+  public void evict(Member gone) {
     GridConnection open = connection;
-    if (open != null && epoch != null) {
-      open.grid()
-          .channel()
-          .suspect(
-              gone.stream().filter(epoch::hasFenced).map(Member::data).collect(Collectors.toSet()));
+    if (open != null) {
+      open.grid().channel().suspect(Set.of(gone.data()));
     }
   }
 
@@ -360,7 +355,7 @@ public final class Cluster {
     connection = null;
   }
 
-  private Grid grid() {
+  Grid grid() {
     return Objects.requireNonNull(connection, "not connected").grid();
   }
 }

@@ -16,6 +16,7 @@ import io.supervised.engine.core.Effect.Reach;
 import io.supervised.engine.core.Effect.Refused;
 import io.supervised.engine.core.Effect.RetryAfter;
 import io.supervised.engine.core.Effect.Send;
+import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.HostListTracker;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.core.Input.RetryDue;
@@ -134,6 +135,11 @@ final class EffectPerformer implements Consumer<Effect> {
     notifyComponents(change);
     for (Member member : change.removed()) {
       DepartureKind departure = connections.departures().classify(member);
+      EpochRecord epoch = loop.state().epoch();
+      // The grid's own detection misses a death if another process takes the ports at once.
+      if (departure == DepartureKind.DIED || (epoch != null && epoch.hasFenced(member))) {
+        connections.cluster().evict(member);
+      }
       monitor.membership.gone(member, departure);
       parts.events.postNodeEvent(new NodeDown(member.asNode(), departure));
       if (departure != DepartureKind.LEFT && !member.name().equals(nodeName)) {
@@ -158,7 +164,6 @@ final class EffectPerformer implements Consumer<Effect> {
   }
 
   private void notifyComponents(MembersChanged change) {
-    connections.cluster().evict(change.removed(), loop.state().epoch());
     Set<NodeId> incarnations =
         change.removed().stream().map(Member::id).collect(Collectors.toSet());
     parts.callTimer.after(0, () -> parts.calls.onNodesRemoved(incarnations));

@@ -22,14 +22,22 @@ public final class GridPartitions {
   /** Puts each grid into a partition of its own. */
   public static void split(List<TestGrid> grids) throws Exception {
     for (TestGrid grid : grids) {
-      stack(grid)
-          .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
+      silence(stack(grid));
     }
     grids.forEach(GridPartitions::isolate);
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(grids)
             .allSatisfy(grid -> assertThat(grid.newest().view().members()).hasSize(1)));
+  }
+
+  /** Discards all messages of a node, whose connections stay open. */
+  public static void silence(Cluster node) throws Exception {
+    silence(node.grid().channel().raw().getProtocolStack());
+  }
+
+  private static void silence(ProtocolStack stack) throws Exception {
+    stack.insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
   }
 
   /** Installs a view without the other members. */

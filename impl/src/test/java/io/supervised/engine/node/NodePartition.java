@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.cluster.GridPartitions;
 import io.supervised.engine.core.Member;
 import java.util.List;
 
@@ -14,6 +15,12 @@ public final class NodePartition {
     others = JoinSequence.otherMembers(parts.loop.state());
     parts.connections.network().silence(true);
     parts.connections.cluster().isolate();
+  }
+
+  /** Lets the others prove that the node has died, while the ports of its data grid accept connections, as if another process had taken them. */
+  public static void dieWithOpenGridPorts(Node node) throws Exception {
+    GridPartitions.silence(node.parts.connections.cluster());
+    node.parts.connections.network().close();
   }
 
   public void heal() {
