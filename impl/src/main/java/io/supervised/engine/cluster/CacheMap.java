@@ -30,9 +30,11 @@ import org.infinispan.CacheStream;
 import org.infinispan.commons.CacheException;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.CacheEntry;
+import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.context.Flag;
 import org.infinispan.distribution.DistributionInfo;
 import org.infinispan.distribution.LocalizedCacheTopology;
+import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.remoting.transport.Address;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class CacheMap implements ReplicatedMap {
 
   private final Cache<String, byte[]> cache;
+  private final InternalDataContainer<?, ?> container;
   private final boolean replicated;
   private final Optional<Store> store;
   private final Optional<EvictingContainer> evicting;
@@ -64,6 +67,7 @@ public final class CacheMap implements ReplicatedMap {
     this.store = store;
     this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
+    this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
     this.replicated = replicated;
     this.direct = direct;
     this.batched = new BatchedWrites(cache.getAdvancedCache());
@@ -235,10 +239,9 @@ public final class CacheMap implements ReplicatedMap {
 
   @Override
   public List<SpillMap> adoptLocal(LoadedEntries entries) {
-    EvictingContainer container = evicting.orElseThrow();
+    EvictingContainer target = evicting.orElseThrow();
     return segments()
-        .mapToObj(
-            segment -> entries.moveInto(segment, container.segment(segment).orElseThrow()))
+        .mapToObj(segment -> entries.moveInto(segment, target.segment(segment).orElseThrow()))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -246,7 +249,7 @@ public final class CacheMap implements ReplicatedMap {
   @Override
   public List<Map<String, byte[]>> localSnapshot() {
     List<Map<String, byte[]>> copies = evicting
-        .map(container -> segments().mapToObj(container::snapshot).toList())
+        .map(source -> segments().mapToObj(source::snapshot).toList())
         .orElseGet(ReplicatedMap.super::localSnapshot);
     checkRunning();
     return copies;
@@ -291,7 +294,7 @@ public final class CacheMap implements ReplicatedMap {
   @Override
   public void forEachIn(int segment, BiConsumer<String, byte[]> action) {
     if (replicated) {
-      readSegment(cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL), segment, action);
+      readLocal(segment, action);
     } else {
       ownCopy(segment)
           .ifPresentOrElse(
@@ -306,11 +309,23 @@ public final class CacheMap implements ReplicatedMap {
       return Optional.empty();
     }
     Map<String, byte[]> entries = new HashMap<>();
-    readSegment(fromOwners().withFlags(Flag.CACHE_MODE_LOCAL), segment, entries::put);
-    checkRunning();
+    readLocal(segment, entries::put);
     return before.getTopologyId() == topology().getTopologyId()
         ? Optional.of(entries)
         : Optional.empty();
+  }
+
+  /** A stream copies each entry, which would be the largest cost of a query. */
+  private void readLocal(int segment, BiConsumer<String, byte[]> action) {
+    if (evicts()) {
+      readSegment(fromOwners().withFlags(Flag.CACHE_MODE_LOCAL), segment, action);
+    } else {
+      container.forEach(
+          IntSets.immutableSet(segment),
+          entry ->
+              action.accept((String) entry.getKey(), WriteThroughStore.frame(entry.getValue())));
+    }
+    checkRunning();
   }
 
   private static void readSegment(

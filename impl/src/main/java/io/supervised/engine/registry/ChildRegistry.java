@@ -386,6 +386,11 @@ public final class ChildRegistry implements AutoCloseable {
     return entries;
   }
 
+  /** Visits the entries and states that the data grid has in a segment, undecoded. */
+  public void forEachFrameIn(int segment, BiConsumer<String, byte[]> action) {
+    requireNonNull(map, "not open").forEachIn(segment, action);
+  }
+
   public SegmentListing list(int segment, boolean withEvicted) {
     ReplicatedMap replicated = map;
     return replicated == null

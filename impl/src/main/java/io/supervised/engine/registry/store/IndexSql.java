@@ -126,14 +126,15 @@ final class IndexSql {
         .forEach(each -> where.add(predicate("o.term", each)));
     for (int at = 0; at < others.size(); at++) {
       Sql condition = predicate("x.term", others.get(at));
-      // no planner turns a scalar subquery into a join, which could read all terms of a frequent
-      // value
+      // No planner turns a scalar subquery into a join, which could read all terms of a frequent
+      // value. With the entity's id, the
+      // lookups stay within the index pages of that value.
       where.add(
           at == selective
               ? condition.within(
                   "o.state_id IN (SELECT x.state_id FROM supervised_index x WHERE ", ")")
               : condition.within(
-                  "(SELECT COUNT(*) FROM supervised_index x WHERE x.state_id = o.state_id AND ",
+                  "(SELECT COUNT(*) FROM supervised_index x WHERE x.entity_id = o.entity_id AND x.state_id = o.state_id AND ",
                   ") > 0"));
     }
     String order = " ORDER BY %1$s.term%2$s, %1$s.entity_id%2$s";

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ final class EntityScan {
   private final SegmentHost host;
   private final StoredEntities stored;
   private final Map<String, SoftReference<LastScan>> lastByPrefix = new ConcurrentHashMap<>();
+
+  /** The undecoded entries of one entity type by name, and their states by key. */
+  private record Frames(Map<String, byte[]> entries, Function<String, byte @Nullable []> states) {}
 
   private record LastScan(IndexSchema schema, Map<String, Decoded> byName) {}
 
@@ -73,7 +77,7 @@ final class EntityScan {
     List<Entity> entities = new ArrayList<>();
     host.reader().withPassivated(segment, selection.beans()).forEach((name, entry) -> {
       if (name.startsWith(selection.prefix())) {
-        add(isElsewhere(entry) ? moved(selection, name) : read(selection, name, entry), entities);
+        add(isElsewhere(entry) ? current(selection, name) : read(selection, name, entry), entities);
       }
     });
     return entities;
@@ -87,20 +91,19 @@ final class EntityScan {
         .orElse(Map.of());
     Map<String, Decoded> now = new HashMap<>(2 * before.size());
     List<Entity> entities = new ArrayList<>();
+    // first, or it could hide an entry that has been rewritten meanwhile
     TombstoneHorizon horizon = host.reader().horizon(segment);
-    host.registry().list(segment, true).entries().forEach((name, frame) -> {
-      if (!name.startsWith(selection.prefix())) {
-        return;
-      }
+    Frames frames = frames(selection.prefix(), before.size());
+    frames.entries().forEach((name, frame) -> {
       Decoded decoded = before.get(name);
       String stateKey = decoded == null ? RegistryKey.stateOf(name) : decoded.stateKey();
-      byte[] state = host.registry().stateFrame(stateKey);
+      byte[] state = frames.states().apply(stateKey);
       if (decoded == null
           || !Arrays.equals(decoded.entry(), frame)
           || !Arrays.equals(decoded.state(), state)) {
         ChildEntry entry = EntryCodec.readOrUnreadable(name, frame);
-        if (isElsewhere(entry)) {
-          add(moved(selection, name), entities);
+        if (isElsewhere(entry) || (state == null && entry.storedSpec().isPresent())) {
+          add(current(selection, name), entities);
           return;
         }
         Optional<ChildEntry> saved =
@@ -117,6 +120,26 @@ final class EntityScan {
           selection.prefix(), new SoftReference<>(new LastScan(selection.schema(), now)));
     }
     return entities;
+  }
+
+  private Frames frames(String prefix, int expected) {
+    if (host.registry().evicts()) {
+      Map<String, byte[]> entries =
+          new HashMap<>(host.registry().list(segment, true).entries());
+      entries.keySet().removeIf(name -> !name.startsWith(prefix));
+      return new Frames(entries, host.registry()::stateFrame);
+    }
+    String statePrefix = RegistryKey.stateOf(prefix);
+    Map<String, byte[]> entries = new HashMap<>(2 * expected);
+    Map<String, byte[]> states = new HashMap<>(2 * expected);
+    host.registry().forEachFrameIn(segment, (key, frame) -> {
+      if (key.startsWith(prefix)) {
+        entries.put(key, frame);
+      } else if (key.startsWith(statePrefix)) {
+        states.put(key, frame);
+      }
+    });
+    return new Frames(entries, states::get);
   }
 
   private static void add(@Nullable Entity entity, List<Entity> entities) {
@@ -136,8 +159,8 @@ final class EntityScan {
         : stored.read(selection, key, entry, host.registry().stateEntry(key));
   }
 
-  /** Reads the entry again after the state, because the segment that an entity leaves deletes its state. */
-  private @Nullable Entity moved(Selection selection, String name) {
+  /** Finds an entity wherever it is. Reads the entry again after the state, because the segment that an entity leaves deletes its state. */
+  private @Nullable Entity current(Selection selection, String name) {
     String key = host.reader().key(host.registry().segmentOf(name).orElse(segment), name);
     ChildEntry entry = host.registry().currentInGrid(key).orElse(null);
     Entity entity = entry == null ? null : read(selection, key, entry);
