@@ -145,7 +145,9 @@ final class SupervisedContender implements Contender {
     }
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
-    if (WORKLOAD.work().isTicket()) { // the first scan decodes all states, while the JIT compilers have priority
+    if (WORKLOAD
+        .work()
+        .isTicket()) { // the first scan decodes all states, while the JIT compilers have priority
       System.setProperty("supervised.call.deadline", "1m");
     }
     if (WORKLOAD.durable()) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.segment;
 
+import io.supervised.Token;
 import io.supervised.engine.child.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -7,12 +8,13 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Turns the termination of a child that has undelivered durable events into the child's own, because a tombstone would delete them with its state.
- * Each method returns empty if the child can be terminated at once. Not thread-safe.
+ * The methods {@code of...} return empty if the child can be terminated at once. Not thread-safe.
  *
  * @param stopped as for {@link Registrar#terminate}
  */
@@ -33,7 +35,8 @@ record DeferredTermination(
 
   Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
     Activation activation = controller.activation();
-    if (!segment.context().children().deliversEvents(child) || controller.isGivenUp()) {
+    SegmentChildren children = segment.context().children();
+    if (!children.deliversEvents(child) || controller.isGivenUp()) {
       return Optional.empty();
     } else if (activation.active().isEmpty()) {
       boolean mayHaveEvents =
@@ -41,21 +44,43 @@ record DeferredTermination(
       return mayHaveEvents ? Optional.of(Reply.unsettled()) : Optional.empty();
     }
     Presence presence = controller.presence();
-    if (presence == Presence.ENDED && segment.context().children().hasEvents(child)) {
+    if (presence == Presence.ENDED && children.hasEvents(child)) {
       return Optional.of(Reply.of(Kind.ABSENT).now());
     } else if (presence == Presence.ENDING
         || !controller.endingBy().equals(DesiredState.NO_OPERATION)) {
       return Optional.of(Reply.unsettled());
     }
+    Token token = activation.lastToken();
+    if (children.closeForEvents(child, token)) {
+      return Optional.empty();
+    }
+    return Optional.of(children.hasEvents(child) ? commit(controller, token) : Reply.unsettled());
+  }
+
+  /**
+   * Whether an earlier attempt has begun to commit, and has not recorded its end. The entry cannot tell whether the present child is a successor,
+   * so a repetition must not act.
+   */
+  boolean isInDoubt(ChildEntry entry) {
+    ChildController controller = segment.controller(child);
+    return entry.wasTerminatedBy(attempt())
+        && (controller == null || !controller.endingBy().equals(operation));
+  }
+
+  /** The id under which the entry records an attempt. Its variant is one that no operation has. */
+  private UUID attempt() {
+    return new UUID(operation.getMostSignificantBits(), ~operation.getLeastSignificantBits());
+  }
+
+  private CompletionStage<Reply> commit(ChildController controller, Token token) {
     UUID startId = controller.entry().desired().startId();
+    controller.endingBy(operation);
     return segment
-        .context()
-        .children()
-        .terminateAfterEvents(child, activation.lastToken(), !stopped)
-        .map(committed -> {
-          controller.endingBy(operation);
-          return committed.thenCompose(done -> conclude(controller, startId, done));
-        });
+        .decide(child, name -> name.recordTermination(attempt()))
+        .thenCompose(recorded -> recorded.kind() == Kind.DONE
+            ? segment.context().children().terminateAfterEvents(child, token, !stopped)
+            : CompletableFuture.completedStage(false))
+        .thenCompose(committed -> conclude(controller, startId, committed));
   }
 
   private CompletionStage<Reply> conclude(
@@ -66,8 +91,8 @@ record DeferredTermination(
         || segment.controller(child) != controller
         || !controller.isWanted()
         || !controller.entry().desired().startId().equals(startId)) {
-      return Reply
-          .unsettled(); // if the child has ended meanwhile, its tombstone answers the repetition
+      // If the child has ended meanwhile, its tombstone answers the repetition.
+      return Reply.unsettled();
     }
     CompletionStage<Reply> recorded =
         segment.decide(child, name -> name.recordTermination(operation));

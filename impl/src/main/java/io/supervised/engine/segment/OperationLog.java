@@ -325,7 +325,7 @@ public interface OperationLog extends BasicLogger {
   @Message(
       id = 7501,
       value =
-          "The termination of child '%s' may have taken effect: its confirmation was lost, and the name has been terminated and started too often to tell. Check whether the present child is the one to terminate")
+          "The termination of child '%s' may have taken effect: its confirmation was lost, and the name may have another child by now. Check whether the present child is the one to terminate")
   OutcomeUnknownException terminationForgotten(String child);
 
   @Message(

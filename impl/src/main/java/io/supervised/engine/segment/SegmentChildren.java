@@ -54,13 +54,15 @@ public interface SegmentChildren {
     return false;
   }
 
-  /**
-   * As {@link io.supervised.engine.child.EntityLife#terminateAfterEvents}, but completed on the thread of the segments. Empty if the activation has
-   * no durable events, and accepts none from now on.
-   */
-  default Optional<CompletionStage<Boolean>> terminateAfterEvents(
+  /** As {@link io.supervised.engine.child.EntityLife#closeForEvents}; false if the activation has ended. */
+  default boolean closeForEvents(String child, Token token) {
+    return true;
+  }
+
+  /** As {@link io.supervised.engine.child.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
+  default CompletionStage<Boolean> terminateAfterEvents(
       String child, Token token, boolean awaited) {
-    return Optional.empty();
+    return CompletableFuture.completedStage(false);
   }
 
   /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */

@@ -127,6 +127,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       return segment.decide(child, name -> name.replyWhenTerminated(stopped));
     }
     DeferredTermination deferred = new DeferredTermination(segment, child, operation, stopped);
+    if (entry != null && deferred.isInDoubt(entry)) {
+      return Reply.of(Kind.CONFLICT).now();
+    }
     Supplier<CompletionStage<Reply>> atOnce =
         () -> segment.decide(child, name -> name.terminate(operation, stopped));
     ChildController present = segment.controller(child);

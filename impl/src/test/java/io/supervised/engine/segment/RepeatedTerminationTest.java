@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.segment.Registrar.Kind;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,39 @@ class RepeatedTerminationTest {
 
     assertThat(repeated.kind()).isEqualTo(Kind.DONE);
     assertThat(next.entry("x").isPassivated()).isTrue();
+  }
+
+  @Test
+  void its_outcome_is_unknown_if_the_holder_died_while_it_waited_for_durable_events() {
+    first.deferredTermination = new CompletableFuture<>();
+    first.terminate("x", 2);
+    assertThat(first.trace).doesNotContain("defer x");
+    first.replicate();
+    assertThat(first.trace).contains("defer x");
+    assertThat(first.terminateAgain("x", 2).kind()).isEqualTo(Kind.UNSETTLED);
+    SegmentFixture next = next();
+
+    AsyncReply repeated = next.terminateAgain("x", 2);
+    next.replicate();
+
+    assertThat(repeated.kind()).isEqualTo(Kind.CONFLICT);
+    assertThat(next.entry("x").shouldRun()).isTrue();
+  }
+
+  @Test
+  void it_keeps_its_result_once_the_wait_for_durable_events_is_recorded() {
+    first.deferredTermination = new CompletableFuture<>();
+    first.terminate("x", 2);
+    first.replicate();
+    first.deferredTermination.complete(true);
+    first.replicate();
+    SegmentFixture next = next();
+
+    AsyncReply repeated = next.terminateAgain("x", 2);
+    next.replicate();
+
+    assertThat(repeated.kind()).isEqualTo(Kind.DONE);
+    assertThat(next.entry("x").shouldRun()).isTrue();
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One segment on a fake node that performs its actions at once, except for writes, which wait until a test replicates them. Records
@@ -82,6 +83,10 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
 
   /** The states that children have left in other segments. */
   final Map<String, DesiredState.SavedState> statesElsewhere = new LinkedHashMap<>();
+
+  /** Set if the children have undelivered durable events; completes the commit of their termination. */
+  @Nullable
+  CompletableFuture<Boolean> deferredTermination;
 
   boolean slowToRead;
   private final List<Runnable> readings = new ArrayList<>();
@@ -292,6 +297,27 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
     if (!slowToStop) {
       segment.ended(child, token, new ActivationOutcome(ExitReason.ASKED, 5, null));
     }
+  }
+
+  @Override
+  public boolean deliversEvents(String child) {
+    return deferredTermination != null;
+  }
+
+  @Override
+  public boolean hasEvents(String child) {
+    return deliversEvents(child);
+  }
+
+  @Override
+  public boolean closeForEvents(String child, Token token) {
+    return !hasEvents(child);
+  }
+
+  @Override
+  public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
+    trace.add("defer " + child);
+    return Objects.requireNonNull(deferredTermination);
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.EntityLife;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.Presence;
 import io.supervised.engine.child.StateOperations;
@@ -205,16 +204,21 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
-  public Optional<CompletionStage<Boolean>> terminateAfterEvents(
-      String child, Token token, boolean awaited) {
-    EntityLife life = host.children().find(child, token).map(LiveChild::life).orElse(null);
-    if (life == null) { // the report of its end is on its way
-      return Optional.of(CompletableFuture.completedStage(false));
-    }
-    return life.closeForEvents()
-        ? Optional.empty()
-        : Optional.of(life.terminateAfterEvents(awaited)
-            .handleAsync((done, failure) -> failure == null && done, host.threads()::execute));
+  public boolean closeForEvents(String child, Token token) {
+    return host.children()
+        .find(child, token)
+        .filter(live -> live.life().closeForEvents())
+        .isPresent();
+  }
+
+  @Override
+  public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
+    return host.children()
+        .find(child, token)
+        .map(live -> live.life()
+            .terminateAfterEvents(awaited)
+            .handleAsync((done, failure) -> failure == null && done, host.threads()::execute))
+        .orElse(CompletableFuture.completedStage(false));
   }
 
   @Override
