@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
@@ -17,9 +18,17 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 @AnalyzeClasses(
     packages = "io.supervised",
-    importOptions = ImportOption.DoNotIncludeTests.class,
-    cacheMode = CacheMode.PER_CLASS) // the imported classes take half of the heap
+    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutEngine.class},
+    cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
+
+  /** The engine is compiled without CDI, MicroProfile Config and the extension, and its classes would fill the heap. */
+  static final class WithoutEngine implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("/io/supervised/engine/");
+    }
+  }
 
   @ArchTest
   static final ArchRule the_container_is_never_looked_up = noClasses()

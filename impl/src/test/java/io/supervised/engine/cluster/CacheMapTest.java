@@ -30,6 +30,7 @@ import org.infinispan.interceptors.impl.EntryWrappingInterceptor;
 import org.infinispan.statetransfer.OutdatedTopologyException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +92,7 @@ class CacheMapTest {
   }
 
   @ParameterizedTest
+  @Tag("slow") // a rejected batch waits for the remote timeout
   @ValueSource(ints = {0, 1})
   void a_batch_that_a_backup_owner_rejects_confirms_only_what_all_members_have(int rejecting) {
     Map<String, byte[]> next = new HashMap<>();
