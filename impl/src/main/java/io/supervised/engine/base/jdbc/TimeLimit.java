@@ -7,8 +7,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -23,7 +27,20 @@ final class TimeLimit {
   /** Late work may hang for ever, so further attempts are only delayed: by this much for each late thread. */
   private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Set<Thread> late = ConcurrentHashMap.newKeySet();
+  /** Long enough for a busy caller to keep its thread, and short enough for none to outlive the application. */
+  private static final long IDLE_MILLIS = 100;
+
+  private final Executor threads = new ThreadPoolExecutor(
+      0,
+      Integer.MAX_VALUE,
+      IDLE_MILLIS,
+      TimeUnit.MILLISECONDS,
+      new SynchronousQueue<>(),
+      task -> DaemonThreads.create(task, Thread.currentThread().getName() + "-jdbc"));
+
+  /** Counts down when late work has returned. */
+  private final Set<CountDownLatch> late = ConcurrentHashMap.newKeySet();
+
   private volatile long lastAbortNanos;
 
   /**
@@ -34,14 +51,20 @@ final class TimeLimit {
    * @throws Exception if the work throws it
    */
   <V> V within(Duration limit, Callable<V> work, Runnable abort) throws Exception {
-    late.removeIf(thread -> !thread.isAlive());
+    late.removeIf(returned -> returned.getCount() == 0);
     if (late.size() >= MAX_LATE_THREADS
         && System.nanoTime() - lastAbortNanos < late.size() * DELAY_NANOS) {
       throw new SQLTimeoutException(
           "the database has not answered " + late.size() + " earlier requests yet");
     }
     FutureTask<V> task = new FutureTask<>(work);
-    Thread thread = start(task);
+    CountDownLatch returned = new CountDownLatch(1);
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    threads.execute(() -> {
+      Thread.currentThread().setContextClassLoader(loader);
+      task.run();
+      returned.countDown();
+    });
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
@@ -55,16 +78,10 @@ final class TimeLimit {
     } finally {
       if (!task.isDone()) {
         lastAbortNanos = System.nanoTime();
-        late.add(thread);
-        start(abort); // some drivers open a connection for that, which may hang too
+        late.add(returned);
+        threads.execute(abort); // some drivers open a connection for that, which may hang too
         task.cancel(true);
       }
     }
-  }
-
-  private static Thread start(Runnable task) {
-    Thread thread = DaemonThreads.create(task, Thread.currentThread().getName() + "-jdbc");
-    thread.start();
-    return thread;
   }
 }
