@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -145,6 +146,16 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     }
   }
 
+  /** As {@link #call}, for the engine's own functions, which return the stage of their call unchanged. Checking that would walk the stack. */
+  @SuppressWarnings("unchecked") // R is the called method's result
+  public <R> CompletionStage<R> request(Function<? super T, CompletionStage<R>> call) {
+    RecordedCall recorded = Recorder.record(type, stub -> {
+      var unused = call.apply(stub);
+    });
+    return (CompletionStage<R>) router(recorded.method())
+        .callAsync(name, type(), recorded.method(), recorded.args(), within);
+  }
+
   @Override
   public <X extends Exception> void run(Command<? super T, X> call) throws X {
     RecordedCall recorded = Recorder.record(type, call::on);
@@ -254,7 +265,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   @Override
-  public Child<T> within(Duration deadline) {
+  public ChildReference<T> within(Duration deadline) {
     if (deadline.isNegative() || deadline.isZero()) {
       throw CallLog.LOG.deadlineNotPositive(deadline);
     }

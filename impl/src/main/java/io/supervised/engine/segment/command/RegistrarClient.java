@@ -129,7 +129,7 @@ public final class RegistrarClient {
       try {
         new ChildReference<>(registrar, command.to(), calls)
             .within(left)
-            .call((inDoubt ? command.repetition() : command.request())::apply)
+            .request(inDoubt ? command.repetition() : command.request())
             .whenComplete(this::ended);
       } catch (RuntimeException refused) {
         failed(refused);
