@@ -61,6 +61,9 @@ final class EarlyCalls {
     private final Deque<Held> calls = new ArrayDeque<>(1);
     private boolean releasing;
 
+    /** Whether another thread has asked for a release during this one, which may have looked at the child too early. */
+    private boolean askedAgain;
+
     Line(String child, Held first) {
       this.child = child;
       calls.add(first);
@@ -86,22 +89,32 @@ final class EarlyCalls {
     }
 
     void release(boolean mayWait) {
-      synchronized (this) {
-        if (releasing) {
-          return;
-        }
-        releasing = true;
+      if (!beginRelease()) {
+        return;
       }
+      boolean again;
       try {
         // a call stays in the line while it is dispatched, so that a new one cannot overtake it
         for (Held next = first(); next != null && next.release(mayWait); next = first()) {
           removeFirst();
         }
       } finally {
-        synchronized (this) {
-          releasing = false;
-        }
+        again = endRelease();
       }
+      if (again) {
+        release(true);
+      }
+    }
+
+    private synchronized boolean beginRelease() {
+      askedAgain = releasing;
+      releasing = true;
+      return !askedAgain;
+    }
+
+    private synchronized boolean endRelease() {
+      releasing = false;
+      return askedAgain;
     }
 
     private synchronized void removeFirst() {

@@ -13,6 +13,9 @@ public interface ActivationListener {
 
   void started(LiveChild child);
 
+  /** Follows {@link #started} under no lock, so that waiting calls can be passed to the child. */
+  default void callable(LiveChild child) {}
+
   /** A cron method is about to run. Completes with whether it may, once the tick is replicated to all members. */
   CompletionStage<Boolean> tick(LiveChild child, String method, Instant time);
 

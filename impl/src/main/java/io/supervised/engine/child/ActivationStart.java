@@ -94,6 +94,7 @@ record ActivationStart(
       child
           .state()
           .ifPresent(StateOperations::reloadIfOutdated); // a newer state may have arrived meanwhile
+      host.listener().callable(child);
     }
     return active;
   }

@@ -130,7 +130,26 @@ public final class CacheMap implements ReplicatedMap {
 
   @Override
   public CompletionStage<Boolean> remove(String key, byte[] expected) {
-    return cache.removeAsync(key, expected);
+    if (!direct.covers(key)) {
+      return cache.removeAsync(key, expected);
+    }
+    CompletableFuture<Boolean> removed = new CompletableFuture<>();
+    Runnable removal = () -> direct.remove(key, expected, removed::complete);
+    // The row first: only a name that is left in the data grid is purged again.
+    store
+        .filter(Store::isShared)
+        .ifPresentOrElse(shared -> shared.remove(key, expected).thenRun(removal), removal);
+    return removed;
+  }
+
+  @Override
+  public boolean mayRemove(String key) {
+    return !direct.covers(key) || direct.isStable();
+  }
+
+  @Override
+  public boolean writesAllDirectly(String key) {
+    return direct.covers(key);
   }
 
   @Override
@@ -140,7 +159,12 @@ public final class CacheMap implements ReplicatedMap {
 
   @Override
   public CompletionStage<Boolean> forget(String key, byte[] expected) {
-    return cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_STORE).removeAsync(key, expected);
+    if (!direct.covers(key)) {
+      return cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_STORE).removeAsync(key, expected);
+    }
+    CompletableFuture<Boolean> removed = new CompletableFuture<>();
+    direct.tryRemove(key, expected, removed::complete);
+    return removed;
   }
 
   @Override
@@ -353,6 +377,7 @@ public final class CacheMap implements ReplicatedMap {
 
   @Override
   public void observe(Observer observer) {
+    direct.observe(observer);
     EntryListener.add(cache, observer);
   }
 }

@@ -204,13 +204,15 @@ public final class Cluster {
    * @param senders runs tasks that may block on another node
    * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
-  public ReplicatedMap startData(ClusterEvents events, Scheduler scheduler, Executor senders) {
+  public ReplicatedMap startData(
+      ClusterEvents events, DirectWrites.Members members, Scheduler scheduler, Executor senders) {
     FallbackCounter repeated = new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
     DirectWrites direct = grid()
         .channel()
         .openFrames(
             "/states",
-            frames -> new DirectWrites(gridAddress(), frames, scheduler, senders, repeated::count));
+            frames -> new DirectWrites(
+                gridAddress(), members, frames, scheduler, senders, repeated::count));
     directWrites = Optional.of(direct);
     try {
       return startCache(events, direct);

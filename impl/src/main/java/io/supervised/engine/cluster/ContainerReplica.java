@@ -1,10 +1,11 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
-import io.supervised.engine.cluster.patch.NewestStateSegment;
+import io.supervised.engine.cluster.patch.NewestEntrySegment;
 import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
 import io.supervised.engine.registry.store.Store;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -51,7 +52,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
   /** Starts to accept and send direct writes. */
   void attach() {
     if (EvictingContainer.of(cache).isEmpty()) {
-      NewestStateSegment.install(container);
+      NewestEntrySegment.install(container);
     }
     cache.addListener(this);
     writes.attach(this);
@@ -86,7 +87,9 @@ public final class ContainerReplica implements DirectWrites.Replica {
     // the sides of a network partition number their topologies independently
     long id =
         (long) topology.getTopologyId() << Integer.SIZE | Integer.toUnsignedLong(owners.hashCode());
-    return new Topology(id, key -> owners.get(partitioner.getSegment(key)));
+    List<UUID> nodes =
+        topology.getActualMembers().stream().map(OwnCacheManager::uuid).toList();
+    return new Topology(id, nodes, key -> owners.get(partitioner.getSegment(key)));
   }
 
   @Override
@@ -110,5 +113,17 @@ public final class ContainerReplica implements DirectWrites.Replica {
   @Override
   public void journal(String key, byte[] entry, Runnable done) {
     journals.ifPresentOrElse(store -> store.write(key, entry).thenRun(done), done);
+  }
+
+  @Override
+  public void remove(String key, byte[] expected, Runnable done) {
+    container.compute(
+        partitioner.getSegment(key),
+        key,
+        (same, present, factory) ->
+            present == null || Arrays.equals(WriteThroughStore.frame(present.getValue()), expected)
+                ? null
+                : present);
+    journals.ifPresentOrElse(store -> store.remove(key, expected).thenRun(done), done);
   }
 }

@@ -52,7 +52,11 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
     node.opening.startFinished(child);
     node.segments.reports().started(child);
     node.events.postChildEvent(new ChildStarted(event(child)));
-    node.callTimer.after(0, () -> node.calls.onChildStarted(child.plan().name()));
+  }
+
+  @Override
+  public void callable(LiveChild child) {
+    node.calls.onChildStarted(child.plan().name());
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.group.ChildGroups;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ import java.util.TreeSet;
 
 /** Derives the protocol's settings from the configuration. */
 final class ProtocolSetup {
+  /** Announces that a member observes the entries of other nodes, including those of which it has no copy. */
+  static final String OBSERVER_LABEL = "supervised.observer";
 
   private ProtocolSetup() {}
 
@@ -95,6 +98,10 @@ final class ProtocolSetup {
       labels.add(HostListTracker.ELASTIC);
     }
     labels.addAll(plan.subscriptions().labels());
+    if (plan.listener().watchesCluster()
+        || !new ChildGroups(plan.beans()).children().isEmpty()) {
+      labels.add(OBSERVER_LABEL);
+    }
     Optional<Store> store = plan.configuration().cluster().store();
     labels.add(StoreComparison.label(store));
     if (store.filter(used -> used.isShared() && used.policy().refuses()).isPresent()) {

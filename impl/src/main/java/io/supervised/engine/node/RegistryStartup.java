@@ -16,12 +16,16 @@ import io.supervised.engine.node.recovery.TableReload;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
+import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,8 +151,11 @@ final class RegistryStartup {
     progress.begin(
         "receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
-      ReplicatedMap data =
-          cluster.startData(events, parts.lifecycle.timer, parts.threads.senders());
+      ReplicatedMap data = cluster.startData(
+          events,
+          new DirectWrites.Members(parts.formats, this::withoutObservers),
+          parts.lifecycle.timer,
+          parts.threads.senders());
       map = data;
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
@@ -159,5 +166,12 @@ final class RegistryStartup {
       throw EngineLog.LOG.registryNotStarted(
           parts.name, String.valueOf(failed.getMessage()), failed);
     }
+  }
+
+  private Set<UUID> withoutObservers() {
+    return parts.loop.state().members().stream()
+        .filter(member -> !member.labels().contains(ProtocolSetup.OBSERVER_LABEL))
+        .map(Member::data)
+        .collect(Collectors.toSet());
   }
 }

@@ -17,6 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +89,15 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /**
-   * As {@link #put}, but faster, for a state whose previous version this node has written through {@code put} while the child has been
-   * running. That write has waited for any removal of the key.
+   * As {@link #put}, but faster while the data grid is stable. For the holder, which must pass the entries of a child in order.
+   *
+   * @param isNext whether it is a state whose previous version this node has written while the child has been running. That write has waited for any
+   *     removal of the key by a node of the previous release.
    */
-  public void putNextState(String key, ChildEntry state) {
-    writer.putDirectly(key, state);
+  public void putDirectly(String key, ChildEntry entry, boolean isNext) {
+    if (!entry.isUnreadable()) {
+      writer.putDirectly(key, entry, isNext);
+    }
   }
 
   /** The entry under a {@link RegistryKey}; empty if there is none, or if it is in the format of a newer version. */
@@ -112,6 +117,18 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** The current entries of some keys of one segment, with placeholders for those in the format of a newer version. */
   public Map<String, ChildEntry> current(Collection<String> keys, TombstoneHorizon horizon) {
+    return current(keys, horizon, null);
+  }
+
+  /**
+   * The same for children that may be about to start.
+   *
+   * @param stateRows receives, by the key of the child, the state rows that the same query has read from the archive
+   */
+  public Map<String, ChildEntry> current(
+      Collection<String> keys,
+      TombstoneHorizon horizon,
+      @Nullable BiConsumer<String, Optional<byte[]>> stateRows) {
     Map<String, ChildEntry> entries = new HashMap<>();
     for (String key : keys) {
       currentInGrid(key).ifPresent(entry -> entries.put(key, entry));
@@ -119,14 +136,17 @@ public final class ChildRegistry implements AutoCloseable {
     if (archive.isPresent()) {
       List<String> wanted = new ArrayList<>(keys);
       keys.stream()
-          .filter(key -> !entries.containsKey(key))
+          .filter(key -> stateRows != null || !entries.containsKey(key))
           .map(RegistryKey::stateOf)
           .forEach(wanted::add);
       Map<String, byte[]> rows = new HashMap<>(rows(wanted));
       for (String key : keys) {
         byte[] state = rows.remove(RegistryKey.stateOf(key));
-        orphans.lookedUp(
-            key, rows.containsKey(key) || state == null || isRestoring() ? null : state, horizon);
+        boolean hasEntry = entries.containsKey(key) || rows.containsKey(key);
+        orphans.lookedUp(key, hasEntry || state == null || isRestoring() ? null : state, horizon);
+        if (stateRows != null) {
+          stateRows.accept(key, Optional.ofNullable(state));
+        }
       }
       merge(entries, rows, horizon);
     }
@@ -237,10 +257,17 @@ public final class ChildRegistry implements AutoCloseable {
    * @throws StateUnavailableException if a required state is missing
    */
   public CurrentState currentState(String key, boolean required) {
-    Optional<ChildEntry> copy = gridState(key);
     String stateKey = RegistryKey.stateOf(key);
-    Optional<ChildEntry> row = Optional.ofNullable(rows(List.of(stateKey)).get(stateKey))
-        .map(frame -> decodeState(stateKey, frame));
+    return currentState(
+        key, required, () -> Optional.ofNullable(rows(List.of(stateKey)).get(stateKey)));
+  }
+
+  /** The same with a row that may have been read before. */
+  public CurrentState currentState(
+      String key, boolean required, Supplier<Optional<byte[]>> stateRow) {
+    Optional<ChildEntry> copy = gridState(key);
+    Optional<ChildEntry> row =
+        stateRow.get().map(frame -> decodeState(RegistryKey.stateOf(key), frame));
     if (required && copy.isEmpty() && row.isEmpty()) {
       throw RegistryLog.LOG.stateRowMissing(RegistryKey.name(key));
     }
@@ -275,16 +302,20 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /**
-   * Removes names that a horizon hides, with their states. May block briefly. An entry that cannot be removed stays hidden, and is removed
-   * later.
+   * Removes names that a horizon hides, with their states. May block briefly. An entry that cannot be removed stays hidden.
+   *
+   * @return the keys that it has skipped, because the data grid is busy
    */
-  public void purge(Collection<String> keys, TombstoneHorizon horizon) throws InterruptedException {
+  public List<String> purge(List<String> keys, TombstoneHorizon horizon)
+      throws InterruptedException {
     ReplicatedMap replicated = map;
-    if (replicated != null) {
-      new EntryPurger(replicated, horizon).remove(keys);
-      archive.ifPresent(
-          reader -> reader.purge(keys.stream().filter(RegistryKey::isPage).toList(), horizon));
+    if (replicated == null) {
+      return List.of();
     }
+    List<String> skipped = new EntryPurger(replicated, horizon).remove(keys);
+    archive.ifPresent(
+        reader -> reader.purge(keys.stream().filter(RegistryKey::isPage).toList(), horizon));
+    return skipped;
   }
 
   /** All encoded states, by {@link RegistryKey}. A node that evicts returns a {@link StateSnapshot} of its own replicas. */

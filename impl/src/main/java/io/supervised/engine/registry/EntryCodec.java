@@ -11,6 +11,7 @@ import io.supervised.engine.codec.Snapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -130,6 +131,13 @@ public final class EntryCodec {
     return other == null
         || (EntryVersions.isReadable(other)
             && (!EntryVersions.isReadable(entry) || EntryVersions.isNewer(entry, other)));
+  }
+
+  /** The start of an entry, which {@link #isNewer} compares like the whole; empty if the entry is in the format of a newer version. */
+  public static Optional<byte[]> versionsOf(byte[] entry) {
+    return EntryVersions.isReadable(entry)
+        ? Optional.of(Arrays.copyOf(entry, EntryVersions.length(entry)))
+        : Optional.empty();
   }
 
   /** Whether a later holder than that of a state has written the child's entry. A late state of a previous holder must not intervene. */

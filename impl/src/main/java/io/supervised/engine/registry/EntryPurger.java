@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -13,12 +13,13 @@ record EntryPurger(ReplicatedMap map, TombstoneHorizon horizon) {
   private static final int MAX_IN_FLIGHT = 256;
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  /** Starts removing these names and their states. Skips the rest if the data grid does not respond. */
-  void remove(Collection<String> keys) throws InterruptedException {
+  /** Starts removing these names and their states. Returns the rest if the data grid is rebalancing or does not respond. */
+  List<String> remove(List<String> keys) throws InterruptedException {
     Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
-    for (String key : keys) {
-      if (!permits.tryAcquire(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-        return;
+    for (int index = 0; index < keys.size(); index++) {
+      String key = keys.get(index);
+      if (!map.mayRemove(key) || !permits.tryAcquire(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+        return keys.subList(index, keys.size());
       }
       var unused = remove(key).whenComplete((done, problem) -> {
         permits.release();
@@ -27,13 +28,16 @@ record EntryPurger(ReplicatedMap map, TombstoneHorizon horizon) {
         }
       });
     }
+    return List.of();
   }
 
   private CompletionStage<Boolean> remove(String key) {
     try {
+      // read here, because the continuation runs on a thread that must not block
+      byte[] state = map.get(RegistryKey.stateOf(key));
       return removeIf(key, map.get(key))
           .thenCompose(removed -> removed
-              ? removeIf(RegistryKey.stateOf(key), map.get(RegistryKey.stateOf(key)))
+              ? removeIf(RegistryKey.stateOf(key), state)
               : CompletableFuture.completedStage(false));
     } catch (RuntimeException unreachable) {
       return CompletableFuture.failedStage(unreachable);

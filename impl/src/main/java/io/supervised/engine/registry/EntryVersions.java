@@ -31,9 +31,12 @@ record EntryVersions(Version decided, Version written) {
 
   /** Whether {@link #of} has a result. The comparisons below require that. */
   static boolean isReadable(byte[] entry) {
-    return entry.length > 0
-        && entry[0] == EntryCodec.FORMAT
-        && end(entry, end(entry, DECIDED)) <= entry.length;
+    return entry.length > 0 && entry[0] == EntryCodec.FORMAT && length(entry) <= entry.length;
+  }
+
+  /** The number of bytes up to the end of the versions. */
+  static int length(byte[] entry) {
+    return end(entry, end(entry, DECIDED));
   }
 
   /** As {@link #isNewerThan}. */

@@ -47,6 +47,10 @@ final class RegistryWriter implements AutoCloseable {
   private final Map<String, ChildEntry> pending = new LinkedHashMap<>();
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private final Map<String, byte[]> conflicts = new ConcurrentHashMap<>();
+
+  /** For the entries that are no states: how many writes of each are queued or in flight in the data grid. */
+  private final Map<String, Integer> unfinished = new ConcurrentHashMap<>();
+
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable ReplicatedMap map;
   private volatile @Nullable WriteListener listener;
@@ -77,6 +81,9 @@ final class RegistryWriter implements AutoCloseable {
     lock.lock();
     try {
       ChildEntry waiting = pending.get(child);
+      if (waiting == null && !RegistryKey.isState(child)) {
+        unfinished.merge(child, 1, Integer::sum);
+      }
       if (waiting == null || entry.isNewerThan(waiting)) {
         pending.put(child, entry);
         changed.signalAll();
@@ -86,21 +93,32 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  /** Writes a state on the calling thread, straight to its owners. Queues it if they do not all confirm it. Never blocks. */
-  void putDirectly(String key, ChildEntry state) {
-    orRetry(key, state, () -> {
-      ReplicatedMap replicated = requireNonNull(map);
+  /**
+   * Writes an entry on the calling thread, straight to its owners. Queues it if they do not all confirm it, or if it would overtake the entry of its
+   * child. Never blocks.
+   *
+   * @param isNext whether it is a state whose previous version this node has written while the child has been running
+   */
+  void putDirectly(String key, ChildEntry entry, boolean isNext) {
+    ReplicatedMap replicated = map;
+    if (replicated == null
+        || !(isNext || replicated.writesAllDirectly(key))
+        || unfinished.containsKey(RegistryKey.childOf(key))) {
+      put(key, entry);
+      return;
+    }
+    orRetry(key, entry, () -> {
       GridView before = replicated.view();
-      byte[] frame = EntryCodec.of(state);
+      byte[] frame = EntryCodec.of(entry);
       Consumer<Boolean> ended = confirmed -> {
         if (confirmed) {
-          orRetry(key, state, () -> confirm(key, state, frame, before, replicated.view()));
+          orRetry(key, entry, () -> confirm(key, entry, frame, before, replicated.view()));
         } else {
-          put(key, state);
+          put(key, entry);
         }
       };
       if (!replicated.writeDirectly(key, frame, ended)) {
-        put(key, state);
+        put(key, entry);
       }
     });
   }
@@ -186,6 +204,11 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
+  /** Called once for each entry that was taken from the queue, after its outcome was handled. */
+  private void handled(String key) {
+    unfinished.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+  }
+
   private void backOff() throws InterruptedException {
     long left = TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     while (!closed && left > 0) {
@@ -248,6 +271,7 @@ final class RegistryWriter implements AutoCloseable {
     GridView after = replicated.view();
     for (String key : written) {
       confirm(key, requireNonNull(batch.get(key)), requireNonNull(frames.get(key)), before, after);
+      handled(key);
     }
     return written;
   }
@@ -294,6 +318,7 @@ final class RegistryWriter implements AutoCloseable {
       if (problem != null) {
         failed(child, entry, problem); // also if notifying the listener failed
       }
+      handled(child);
     });
   }
 

@@ -28,13 +28,18 @@ public interface ReplicatedMap {
   CompletionStage<Optional<byte[]>> replace(String key, byte @Nullable [] expected, byte[] next);
 
   /**
-   * Sends a state straight to its owners, which keep the newer version. Never blocks. Unlike {@link #replace}, it is not ordered after a
-   * {@link #remove} that is in flight.
+   * Sends an entry straight to its owners, which keep the newer version. Never blocks. Unless {@link #writesAllDirectly} holds, the key must be
+   * that of a state, and no {@link #remove} of it may be in flight.
    *
    * @param ended receives whether the members have the entry; must not block
    * @return false, without calling {@code ended}, if that is not possible at present
    */
   default boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
+    return false;
+  }
+
+  /** Whether {@link #writeDirectly} may be used for every write of a key. */
+  default boolean writesAllDirectly(String key) {
     return false;
   }
 
@@ -67,18 +72,23 @@ public interface ReplicatedMap {
   }
 
   /**
-   * Removes an entry, if the present one is as expected.
+   * Removes an entry, unless a newer one has replaced it.
    *
    * @return whether the entry was removed, once the members have applied the removal
    */
   CompletionStage<Boolean> remove(String key, byte[] expected);
+
+  /** False while a {@link #remove} of a key would have to wait for the data grid to rebalance. */
+  default boolean mayRemove(String key) {
+    return true;
+  }
 
   /** The store's table, if it may have entries that this map lacks. No other method reads it. */
   default Optional<EntryArchive> archive() {
     return Optional.empty();
   }
 
-  /** As {@link #remove}, but the {@link #archive} keeps its row. */
+  /** As {@link #remove}, but the {@link #archive} keeps its row, and it fails instead of waiting. */
   default CompletionStage<Boolean> forget(String key, byte[] expected) {
     return CompletableFuture.completedStage(false);
   }

@@ -204,13 +204,14 @@ final class Activation {
   }
 
   void started(Token activation) {
+    boolean isForCall = cause != StartCause.OTHER;
     if (activation.equals(token) && !isOfAnotherStart()) {
       cause = StartCause.OTHER; // it may have a state from now on
     }
     if (phase == Phase.STARTING && activation.equals(token)) {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
-      if (woken && context.storage().isArchived()) {
+      if (isForCall && context.storage().isArchived()) {
         decision.reportUnversioned(record.report(ChildState.ACTIVE, activation));
       } else {
         report(ChildState.ACTIVE);

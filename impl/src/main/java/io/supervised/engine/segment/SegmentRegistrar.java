@@ -28,7 +28,12 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<List<Reply>> start(List<StartOrder> orders) {
-    return all(orders, order -> withResolved(order.child(), () -> start(order)));
+    return all(orders, this::startOne);
+  }
+
+  /** As {@link #start(List)}, for one child. */
+  public CompletionStage<Reply> startOne(StartOrder order) {
+    return withResolved(order.child(), () -> start(order));
   }
 
   private static <O> CompletionStage<List<Reply>> all(

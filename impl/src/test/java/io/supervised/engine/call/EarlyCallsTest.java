@@ -44,4 +44,20 @@ class EarlyCallsTest {
     assertThat(released).containsExactly("first", "second");
     assertThat(waited).isEqualTo(EarlyCalls.MAX_HOLD_MILLIS);
   }
+
+  @Test
+  void a_start_during_a_periodic_check_is_not_missed() {
+    early.hold("order", mayWait -> {
+      boolean wasStarted = started;
+      if (!wasStarted) {
+        started = true;
+        early.onChildStarted("order");
+      }
+      return wasStarted && released.add("first");
+    });
+
+    checks.remove().run();
+
+    assertThat(released).containsExactly("first");
+  }
 }

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.replica.DirectWrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,34 @@ class DirectWritesOnGridTest {
         .allSatisfy(grid -> assertThat(TestGrid.map(grid.cache()).getLocal(key)).isEqualTo(newer));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_entry_survives_a_late_write_and_a_late_removal_of_its_predecessor(boolean partitioned)
+      throws Exception {
+    DirectWrites holder = start(partitioned);
+    start(partitioned);
+    byte[] ended = EntryCodec.of(TestEntries.ended(1, 1));
+    byte[] started = EntryCodec.of(TestEntries.started(2, 2));
+    CompletableFuture<Boolean> written = new CompletableFuture<>();
+    CompletableFuture<Boolean> removedLate = new CompletableFuture<>();
+    CompletableFuture<Boolean> removed = new CompletableFuture<>();
+
+    assertThat(holder.write("order", started, written::complete)).isTrue();
+    assertThat(written).succeedsWithin(SOON).isEqualTo(true);
+    grids.get(1).cache().put("order", ended);
+    holder.remove("order", ended, removedLate::complete);
+
+    assertThat(removedLate).succeedsWithin(SOON).isEqualTo(false);
+    assertThat(grids)
+        .allSatisfy(
+            grid -> assertThat(TestGrid.map(grid.cache()).getLocal("order")).isEqualTo(started));
+    holder.remove("order", started, removed::complete);
+    assertThat(removed).succeedsWithin(SOON).isEqualTo(true);
+    assertThat(grids)
+        .allSatisfy(
+            grid -> assertThat(TestGrid.map(grid.cache()).getLocal("order")).isNull());
+  }
+
   private DirectWrites start(boolean partitioned) throws Exception {
     TestGrid grid = new TestGrid(endpoints.get(grids.size()), endpoints, partitioned);
     grids.add(grid);
@@ -56,7 +86,12 @@ class DirectWritesOnGridTest {
         .openFrames(
             "/states",
             frames -> new DirectWrites(
-                grid.member().data(), frames, (millis, task) -> {}, Runnable::run, () -> {}));
+                grid.member().data(),
+                new DirectWrites.Members(() -> DirectWrites.ENTRY_LEVEL, Set::of),
+                frames,
+                (millis, task) -> {},
+                Runnable::run,
+                () -> {}));
 
     new ContainerReplica(grid.cache(), Optional.empty(), writes).attach();
     await()

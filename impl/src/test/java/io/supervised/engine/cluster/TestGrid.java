@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -18,6 +19,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
@@ -114,6 +116,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         Optional.empty(),
         new DirectWrites(
             UUID.randomUUID(),
+            new DirectWrites.Members(() -> FormatGate.BASELINE, Set::of),
             (to, frame) -> false,
             (millis, task) -> {},
             Runnable::run,

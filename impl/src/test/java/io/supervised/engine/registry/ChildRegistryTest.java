@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +48,26 @@ class ChildRegistryTest {
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(registry.entry("x")).contains(active("x", 1)));
+  }
+
+  @Test
+  void a_direct_write_does_not_overtake_the_queued_entry_of_its_child() {
+    registry.open(map, listener);
+    map.failures.set(Integer.MAX_VALUE);
+    registry.putDirectly("x", ended(1, 1), false);
+    List<String> direct = new CopyOnWriteArrayList<>();
+    map.direct = direct;
+
+    registry.putDirectly(RegistryKey.stateOf("x"), TestEntries.savedState(1, 1), true);
+    registry.putDirectly("y", started(1, 1), false);
+
+    assertThat(direct).containsExactly("y");
+    map.failures.set(0);
+    await().atMost(SOON).until(() -> map.entries.size() == 3);
+    await().atMost(SOON).until(() -> {
+      registry.putDirectly("x", started(2, 2), false);
+      return direct.contains("x");
+    });
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A single-node map with injectable faults. */
@@ -31,6 +32,25 @@ final class InMemoryReplicatedMap implements ReplicatedMap {
       new CountDownLatch(0); // blocks batches, like an unresponsive member
   Runnable afterNextRead = () -> {};
   volatile boolean outOfMemory;
+
+  /** The keys that were written directly; null while the topology does not allow that. */
+  volatile @Nullable List<String> direct;
+
+  @Override
+  public boolean writesAllDirectly(String key) {
+    return true;
+  }
+
+  @Override
+  public boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
+    List<String> keys = direct;
+    if (keys != null) {
+      keys.add(key);
+      entries.put(key, entry);
+      ended.accept(true);
+    }
+    return keys != null;
+  }
 
   @Override
   public CompletionStage<Optional<byte[]>> replace(

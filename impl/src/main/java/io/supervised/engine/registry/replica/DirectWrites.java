@@ -2,6 +2,7 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -10,39 +11,52 @@ import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.ReplicatedMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a state straight to the owners of its segment while the topology of the data grid is stable.
+ * Sends the entry or the state of a child straight to the owners of its segment while the topology of the data grid is stable.
  *
- * <p>An owner applies the state unless it has a newer one, and confirms it only if its topology is the sender's both before and afterwards.
- * Any state transfer from that owner begins later, and so includes the state. Without the confirmation of every owner, the holder repeats
- * the write through the data grid. Thread-safe; no method blocks.
+ * <p>An owner applies a write or a removal unless it has a newer entry, so their order of arrival does not matter. It confirms only if its
+ * topology is the sender's both before and afterwards. Any state transfer from that owner begins later, and so includes the change. Without the
+ * confirmation of every owner, the holder repeats a write through the data grid. Thread-safe; no method blocks.
  */
 public final class DirectWrites implements FrameChannel.Receiver {
+  /** The format level from which entries and removals are sent too. Until then, the data grid removes keys. */
+  public static final int ENTRY_LEVEL = 4;
+
   /** A smaller state is sent as quickly as its delta. */
   private static final int MIN_DELTA_BYTES = 4_096;
 
   private static final long SWEEP_MILLIS = 1_000;
+  private static final long REMOVAL_RETRY_MILLIS = 200;
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Short.BYTES + Integer.BYTES;
 
   private static final int WHOLE = 1;
   private static final int DELTA = 2;
   private static final int CONFIRMED = 3;
   private static final int REFUSED = 4;
+  private static final int REMOVE = 5;
+  private static final int OBSERVE = 6;
+
+  /** The reply to a removal if the owner has a newer entry. */
+  private static final int SUPERSEDED = 7;
 
   /** This node's entries in the data grid. Thread-safe; no method blocks. */
   public interface Replica {
@@ -52,11 +66,14 @@ public final class DirectWrites implements FrameChannel.Receiver {
 
     byte @Nullable [] get(String key);
 
-    /** Writes a state, unless a newer one is present or this node has no copy of its segment. */
+    /** Writes an entry, unless a newer one is present or this node has no copy of its segment. */
     void putIfNewer(String key, byte[] entry);
 
     /** Runs {@code done} once a store that belongs to this node has the entry, or is failing. */
     void journal(String key, byte[] entry, Runnable done);
+
+    /** Removes an entry if it is the expected one, also from a store that belongs to this node, and then runs {@code done}. */
+    void remove(String key, byte[] expected, Runnable done);
   }
 
   /**
@@ -64,7 +81,14 @@ public final class DirectWrites implements FrameChannel.Receiver {
    *
    * @param id differs for topologies that differ
    */
-  public record Topology(long id, Function<String, List<UUID>> owners) {}
+  public record Topology(long id, List<UUID> nodes, Function<String, List<UUID>> owners) {}
+
+  /**
+   * What the members have announced.
+   *
+   * @param withoutObservers the addresses of the members that observe no entries; any other node of the data grid is notified of them
+   */
+  public record Members(FormatGate formats, Supplier<Set<UUID>> withoutObservers) {}
 
   /** Receives the outcome of a write, once. Must not block. */
   @FunctionalInterface
@@ -74,7 +98,9 @@ public final class DirectWrites implements FrameChannel.Receiver {
   }
 
   private final UUID self;
+  private final Members members;
   private final Scheduler scheduler;
+  private final List<ReplicatedMap.Observer> observers = new CopyOnWriteArrayList<>();
   private final Function<UUID, SendQueue> newQueue;
   private final Map<UUID, SendQueue> queues = new ConcurrentHashMap<>();
   private final Map<Long, Write> inFlight = new ConcurrentHashMap<>();
@@ -95,11 +121,13 @@ public final class DirectWrites implements FrameChannel.Receiver {
    */
   public DirectWrites(
       UUID self,
+      Members members,
       FrameChannel channel,
       Scheduler scheduler,
       Executor senders,
       Runnable unconfirmed) {
     this.self = self;
+    this.members = members;
     this.unconfirmed = unconfirmed;
     this.scheduler = scheduler;
     this.newQueue = to -> new SendQueue(channel, senders, to);
@@ -107,6 +135,16 @@ public final class DirectWrites implements FrameChannel.Receiver {
 
   public void attach(Replica local) {
     replica = local;
+  }
+
+  /** Reports the entries that are written directly from now on, without the states. */
+  public void observe(ReplicatedMap.Observer observer) {
+    observers.add(observer);
+  }
+
+  /** Whether every write of a key may be direct. It must then be removed directly too, since nothing orders the two paths. */
+  public boolean covers(String key) {
+    return !RegistryKey.isInternal(key) && members.formats().allows(ENTRY_LEVEL);
   }
 
   /** Confirms no further write, so that the entries that this node hands off include all confirmed ones. */
@@ -121,6 +159,16 @@ public final class DirectWrites implements FrameChannel.Receiver {
     inFlight.keySet().forEach(this::fail);
   }
 
+  /** Whether the topology allows direct writes at present. */
+  public boolean isStable() {
+    return stableTopology() != null;
+  }
+
+  private @Nullable Topology stableTopology() {
+    Replica local = replica;
+    return local == null ? null : local.stableTopology();
+  }
+
   // ---- at the holder
 
   /** Starts a write; false if it must go through the data grid, in which case {@code outcome} is not called. */
@@ -131,22 +179,93 @@ public final class DirectWrites implements FrameChannel.Receiver {
       return false;
     }
     List<UUID> owners = topology.owners().apply(key);
-    long id = ids.incrementAndGet();
+    List<UUID> notified = RegistryKey.isState(key) ? List.of() : notified(topology, owners);
     byte[] base = entry.length < MIN_DELTA_BYTES ? null : local.get(key);
     Optional<byte[]> delta = base == null ? Optional.empty() : BinaryDelta.between(base, entry);
-    byte[] frame =
-        request(delta.isPresent() ? DELTA : WHOLE, id, topology, key, delta.orElse(entry));
-    inFlight.put(id, new Write(owners, outcome));
+    long id = begin(owners, notified, reply -> {
+      if (reply != CONFIRMED) {
+        unconfirmed.run();
+      }
+      outcome.ended(reply == CONFIRMED);
+    });
+    send(
+        owners,
+        id,
+        request(delta.isPresent() ? DELTA : WHOLE, id, topology, key, delta.orElse(entry)));
+    if (!notified.isEmpty()) {
+      send(notified, id, request(OBSERVE, id, topology, key, entry));
+    }
+    if (owners.contains(self)) {
+      apply(topology.id(), key, () -> entry, reply -> onReply(self, id, reply));
+    } else if (notified.contains(self)) {
+      notifyObservers(key, entry);
+      onReply(self, id, CONFIRMED);
+    }
+    return true;
+  }
+
+  /** The nodes that have no copy of an entry, but may observe it. */
+  private List<UUID> notified(Topology topology, List<UUID> owners) {
+    if (owners.size() == topology.nodes().size()) {
+      return List.of();
+    }
+    Set<UUID> skipped = members.withoutObservers().get();
+    return topology.nodes().stream()
+        .filter(node -> !owners.contains(node) && !skipped.contains(node))
+        .toList();
+  }
+
+  /**
+   * Removes an entry, or an older one, from each of its owners. It is not confirmed if one of them has a newer entry, or the topology is not stable.
+   *
+   * @param key must be {@linkplain #covers covered}
+   */
+  public void tryRemove(String key, byte[] entry, Outcome outcome) {
+    beginRemoval(key, entry, reply -> outcome.ended(reply == CONFIRMED));
+  }
+
+  /** As {@link #tryRemove}, but waits for a stable topology. {@code outcome} may never be called if this node stops. */
+  public void remove(String key, byte[] entry, Outcome outcome) {
+    beginRemoval(key, entry, reply -> {
+      if (reply == REFUSED && replica != null) {
+        scheduler.after(REMOVAL_RETRY_MILLIS, () -> remove(key, entry, outcome));
+      } else {
+        outcome.ended(reply == CONFIRMED);
+      }
+    });
+  }
+
+  private void beginRemoval(String key, byte[] entry, IntConsumer ended) {
+    Topology topology = stableTopology();
+    byte[] versions = EntryCodec.versionsOf(entry).orElse(null);
+    if (versions == null || topology == null) {
+      ended.accept(versions == null ? SUPERSEDED : REFUSED);
+      return;
+    }
+    List<UUID> owners = topology.owners().apply(key);
+    long id = begin(owners, List.of(), ended);
+    send(owners, id, request(REMOVE, id, topology, key, versions));
+    if (owners.contains(self)) {
+      applyRemoval(topology.id(), key, versions, reply -> onReply(self, id, reply));
+    }
+  }
+
+  private long begin(List<UUID> owners, List<UUID> notified, IntConsumer ended) {
+    long id = ids.incrementAndGet();
+    inFlight.put(id, new Write(owners, notified, ended));
     scheduleSweep();
-    for (UUID owner : owners) {
-      if (!owner.equals(self) && (queue(owner).isFull() || !queue(owner).send(frame))) {
+    if (replica == null) { // closed meanwhile, so no sweep may follow
+      fail(id);
+    }
+    return id;
+  }
+
+  private void send(List<UUID> nodes, long id, byte[] frame) {
+    for (UUID node : nodes) {
+      if (!node.equals(self) && (queue(node).isFull() || !queue(node).send(frame))) {
         fail(id);
       }
     }
-    if (owners.contains(self)) {
-      apply(topology.id(), key, () -> entry, confirmed -> onReply(self, id, confirmed));
-    }
-    return true;
   }
 
   private static byte[] request(int kind, long id, Topology topology, String key, byte[] content) {
@@ -159,20 +278,21 @@ public final class DirectWrites implements FrameChannel.Receiver {
     return out.toByteArray();
   }
 
-  private void onReply(UUID owner, long id, boolean confirmed) {
+  private void onReply(UUID node, long id, int reply) {
     Write write = inFlight.get(id);
-    if (!confirmed) {
-      fail(id);
-    } else if (write != null && write.confirm(owner) && inFlight.remove(id) != null) {
-      write.outcome.ended(true);
+    if (write != null && (reply != CONFIRMED || write.confirm(node))) {
+      end(id, reply);
     }
   }
 
   private void fail(long id) {
+    end(id, REFUSED);
+  }
+
+  private void end(long id, int reply) {
     Write write = inFlight.remove(id);
     if (write != null) {
-      unconfirmed.run();
-      write.outcome.ended(false);
+      write.ended.accept(reply);
     }
   }
 
@@ -192,18 +312,22 @@ public final class DirectWrites implements FrameChannel.Receiver {
     }
   }
 
+  /** A write or a removal in flight. */
   private static final class Write {
     private final List<UUID> missing;
-    private final Outcome outcome;
 
-    Write(List<UUID> owners, Outcome outcome) {
+    /** Receives the first reply that is no confirmation, or the last confirmation. */
+    private final IntConsumer ended;
+
+    Write(List<UUID> owners, List<UUID> notified, IntConsumer ended) {
       this.missing = new ArrayList<>(owners);
-      this.outcome = outcome;
+      missing.addAll(notified);
+      this.ended = ended;
     }
 
-    /** Returns whether all owners have confirmed. */
-    synchronized boolean confirm(UUID owner) {
-      return missing.remove(owner) && missing.isEmpty();
+    /** Returns whether all nodes have confirmed. */
+    synchronized boolean confirm(UUID node) {
+      return missing.remove(node) && missing.isEmpty();
     }
   }
 
@@ -224,39 +348,46 @@ public final class DirectWrites implements FrameChannel.Receiver {
       WireInput in = new WireInput(bytes, offset, length);
       int kind = in.readUnsignedByte();
       long id = in.readLong();
-      if (kind == CONFIRMED || kind == REFUSED) {
-        onReply(from, id, kind == CONFIRMED);
+      if (kind == CONFIRMED || kind == REFUSED || kind == SUPERSEDED) {
+        onReply(from, id, kind);
         return;
       }
       long topology = in.readLong();
       String key = in.readUTF();
       byte[] content = in.readBytes();
-      apply(
-          topology,
-          key,
-          () -> kind == WHOLE
-              ? content
-              : BinaryDelta.apply(
-                  content, requireNonNull(requireNonNull(replica).get(key))),
-          confirmed -> reply(from, id, confirmed));
+      IntConsumer reply = result -> reply(from, id, result);
+      switch (kind) {
+        case WHOLE -> apply(topology, key, () -> content, reply);
+        case DELTA -> apply(topology, key, () -> patched(key, content), reply);
+        case REMOVE -> applyRemoval(topology, key, content, reply);
+        case OBSERVE -> {
+          notifyObservers(key, content);
+          reply.accept(CONFIRMED);
+        }
+        default -> reply.accept(REFUSED);
+      }
     } catch (IOException malformed) {
       RegistryLog.REPLICA_LOG.debugf(malformed, "malformed write from %s", from);
     }
   }
 
-  private void reply(UUID to, long id, boolean confirmed) {
+  private byte[] patched(String key, byte[] delta) {
+    return BinaryDelta.apply(delta, requireNonNull(requireNonNull(replica).get(key)));
+  }
+
+  private void reply(UUID to, long id, int reply) {
     WireOutput out = new WireOutput(1 + Long.BYTES);
-    out.writeByte(confirmed ? CONFIRMED : REFUSED);
+    out.writeByte(reply);
     out.writeLong(id);
     queue(to).send(out.toByteArray());
   }
 
-  private void apply(long topology, String key, Supplier<byte[]> next, Outcome outcome) {
+  private void apply(long topology, String key, Supplier<byte[]> next, IntConsumer reply) {
     Replica local = replica;
     byte[] entry;
     try {
       if (local == null || !isCurrent(topology)) {
-        outcome.ended(false);
+        reply.accept(REFUSED);
         return;
       }
       entry = next.get();
@@ -265,19 +396,44 @@ public final class DirectWrites implements FrameChannel.Receiver {
       }
     } catch (RuntimeException unusable) { // such as a delta for another base
       RegistryLog.REPLICA_LOG.debugf(unusable, "'%s' is not written directly", key);
-      outcome.ended(false);
+      reply.accept(REFUSED);
       return;
     }
     if (Arrays.equals(local.get(key), entry) && isCurrent(topology)) {
-      local.journal(key, entry, () -> outcome.ended(true));
+      notifyObservers(key, entry);
+      local.journal(key, entry, () -> reply.accept(CONFIRMED));
     } else {
-      outcome.ended(false);
+      reply.accept(REFUSED);
+    }
+  }
+
+  private void notifyObservers(String key, byte[] entry) {
+    if (!RegistryKey.isState(key)) {
+      observers.forEach(observer -> observer.written(key, entry));
+    }
+  }
+
+  private void applyRemoval(long topology, String key, byte[] versions, IntConsumer reply) {
+    Replica local = replica;
+    if (local == null || !isCurrent(topology)) {
+      reply.accept(REFUSED);
+      return;
+    }
+    // a write that has intervened is compared in the next attempt
+    Runnable done =
+        () -> reply.accept(local.get(key) == null && isCurrent(topology) ? CONFIRMED : REFUSED);
+    byte[] present = local.get(key);
+    if (present == null) {
+      done.run();
+    } else if (EntryCodec.isNewer(present, versions)) {
+      reply.accept(SUPERSEDED);
+    } else {
+      local.remove(key, present, done);
     }
   }
 
   private boolean isCurrent(long topology) {
-    Replica local = replica;
-    Topology own = local == null ? null : local.stableTopology();
+    Topology own = stableTopology();
     return own != null && own.id() == topology;
   }
 

@@ -87,7 +87,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
   }
 
   /** The specification that a bean declares for its children. */
-  static StoredSpec declared(SupervisedBean bean) {
+  public static StoredSpec declared(SupervisedBean bean) {
     BeanPolicy policy = bean.policy();
     return new StoredSpec(
         bean.name(),

@@ -155,6 +155,7 @@ public final class HostedSegment implements SegmentChildren {
   @Override
   public void closed() {
     idle.closed();
+    states.dropLookedUpRows();
     closing.stopped(mayWrite());
   }
 

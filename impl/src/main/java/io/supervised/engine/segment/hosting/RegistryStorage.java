@@ -25,6 +25,7 @@ import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -224,8 +225,9 @@ final class RegistryStorage implements SegmentStorage {
     List<Lookup> batch = List.copyOf(lookups);
     lookups.clear();
     lookingUp = true;
-    var unused = offload(() -> current(
-            () -> host.reader().lookUp(number, batch.stream().map(Lookup::name).toList())))
+    Map<String, Optional<byte[]>> stateRows = new HashMap<>();
+    var unused = offload(() -> current(() -> host.reader()
+            .lookUp(number, batch.stream().map(Lookup::name).toList(), stateRows::put)))
         .whenComplete((found, failure) -> {
           for (Lookup each : batch) {
             Optional<StateUnavailableException> lost = failure == null
@@ -241,7 +243,9 @@ final class RegistryStorage implements SegmentStorage {
                 .lookedUp(
                     each.name(), failure instanceof StateUnavailableException ? failure : null);
             if (failure == null) {
-              each.entry().complete(Optional.ofNullable(found.get(each.name())));
+              Optional<ChildEntry> entry = Optional.ofNullable(found.get(each.name()));
+              keepStateRow(each.name(), entry, stateRows);
+              each.entry().complete(entry);
             } else {
               each.entry().completeExceptionally(failure);
             }
@@ -249,6 +253,17 @@ final class RegistryStorage implements SegmentStorage {
           lookingUp = false;
           lookUpWaiting();
         });
+  }
+
+  /** Saves the activation a second query. The row of a child that was running is read again, after the previous holder has been fenced. */
+  private void keepStateRow(
+      String name, Optional<ChildEntry> entry, Map<String, Optional<byte[]>> stateRows) {
+    Optional<byte[]> row = stateRows.get(host.reader().key(number, name));
+    if (row != null
+        && entry.map(ChildEntry::isPassivated).orElse(true)
+        && segment.supervisor().evicted().isUnresolved(name)) {
+      states.lookedUp(name, row);
+    }
   }
 
   /** Completes on the thread of the segments, also after a failure; is cancelled if the node has stopped. */
@@ -317,7 +332,7 @@ final class RegistryStorage implements SegmentStorage {
     passivation.written(child, entry);
     host.groups().onEntry(child, entry);
     host.reader().learn(number, child, entry);
-    host.registry().put(host.reader().key(number, child), entry);
+    host.registry().putDirectly(host.reader().key(number, child), entry, false);
   }
 
   @Override

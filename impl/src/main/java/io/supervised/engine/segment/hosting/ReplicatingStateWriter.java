@@ -33,6 +33,7 @@ final class ReplicatingStateWriter implements StateWriter {
   private volatile @Nullable Snapshot archived;
 
   private volatile boolean ownRecord;
+  private volatile boolean opened;
 
   ReplicatingStateWriter(
       SegmentHost host, int segment, SegmentStates states, StartRequest activation) {
@@ -52,6 +53,10 @@ final class ReplicatingStateWriter implements StateWriter {
         saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
     states.seen(activation.child(), record);
     saved.ifPresent(this::found);
+    if (!opened) {
+      opened = true;
+      states.setMayHavePages(activation.child(), ownRecord);
+    }
     archived = current.archived() && !states.belongsInGrid(activation, record) && ownRecord
         ? record
         : null;
@@ -144,6 +149,7 @@ final class ReplicatingStateWriter implements StateWriter {
   @Override
   public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
     String name = RegistryLookup.pageName(segment, activation.child(), page);
+    states.setMayHavePages(activation.child(), true);
     return host.ask(
         segment,
         WriteOutcome.LEASE_LOST,

@@ -10,6 +10,7 @@ import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.core.Effect.AwaitIdle;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.problem.Problem;
@@ -281,15 +282,32 @@ public final class SegmentHost implements AutoCloseable {
   /** Loads a name, then passivates or activates its child. The reply is {@code UNSETTLED} if this node cannot answer for it now. */
   public CompletableFuture<Reply> change(
       String child, Function<SegmentPassivation, CompletionStage<Reply>> operation) {
-    return ask(
+    return askDirectly(
         reader.segmentOf(child),
         UNSETTLED,
         segment -> segment
             .resolving(child, UNSETTLED, () -> operation.apply(new SegmentPassivation(segment)))
-            .exceptionally(failed -> {
-              SegmentLog.LOG.failed(failed);
-              return UNSETTLED;
-            }));
+            .exceptionally(SegmentHost::failed));
+  }
+
+  /** Whether a name belongs to the segment of its hash, and that is open on this node. */
+  public boolean isOpenHomeOf(String child) {
+    int home = reader.homeOf(child);
+    return home != HeldSegments.LOCAL && reader.segmentOf(child) == home && opened(home) != null;
+  }
+
+  /** Starts a child in the segment of its hash. The reply is {@code UNSETTLED} if this node cannot decide there now. */
+  public CompletableFuture<Reply> start(Registrar.StartOrder order) {
+    return askDirectly(
+        reader.homeOf(order.child()),
+        UNSETTLED,
+        segment ->
+            new SegmentRegistrar(segment).startOne(order).exceptionally(SegmentHost::failed));
+  }
+
+  private static Reply failed(Throwable cause) {
+    SegmentLog.LOG.failed(cause);
+    return UNSETTLED;
   }
 
   /** As {@link #entry}, but loads an evicted child. Completes on the thread of the segments. */

@@ -109,7 +109,10 @@ public final class SegmentMaintenance {
   /** Drops the passivated children that were not used since the previous call. */
   public void evict() {
     host.threads()
-        .execute(() -> host.held().forEach(each -> each.supervisor().evicted().sweep()));
+        .execute(() -> host.held().forEach(each -> {
+          each.states().dropLookedUpRows();
+          each.supervisor().evicted().sweep();
+        }));
   }
 
   /**

@@ -20,11 +20,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Maps names to their segments and registry keys, and reads the registry entries of a segment. Thread-safe. */
 final class SegmentReader {
+  private static final long PURGE_RETRY_MILLIS = 200;
 
   private final SegmentPlan plan;
   private final ChildRegistry registry;
@@ -118,7 +121,7 @@ final class SegmentReader {
               read.complete() ? required.get() : Stream.empty())
           .filter(child -> !read.entries().containsKey(child))
           .toList();
-      read.entries().putAll(lookUp(segment, missing));
+      read.entries().putAll(lookUp(segment, missing, null));
     }
     return read;
   }
@@ -151,13 +154,20 @@ final class SegmentReader {
     return entries;
   }
 
-  /** Reads the entries of some names, except for those that were purged. Blocks. */
-  Map<String, ChildEntry> lookUp(int segment, List<String> children) {
+  /**
+   * Reads the entries of some names, except for those that were purged. Blocks.
+   *
+   * @param stateRows as for {@link ChildRegistry#current(Collection, TombstoneHorizon, BiConsumer)}
+   */
+  Map<String, ChildEntry> lookUp(
+      int segment,
+      List<String> children,
+      @Nullable BiConsumer<String, Optional<byte[]>> stateRows) {
     // the horizon first: live entries are rewritten before it advances
     TombstoneHorizon horizon = horizon(segment);
     Map<String, ChildEntry> found = new HashMap<>();
     registry
-        .current(children.stream().map(child -> key(segment, child)).toList(), horizon)
+        .current(children.stream().map(child -> key(segment, child)).toList(), horizon, stateRows)
         .forEach((key, entry) -> {
           if (!horizon.hides(entry)) {
             found.put(RegistryKey.name(key), entry);
@@ -232,15 +242,20 @@ final class SegmentReader {
 
   /** Removes the entries of purged names of a segment. */
   void purge(int segment, List<String> children, TombstoneHorizon horizon) {
-    List<String> keys = children.stream().map(child -> key(segment, child)).toList();
+    purgeKeys(children.stream().map(child -> key(segment, child)).toList(), horizon);
+  }
+
+  /** A horizon stays valid, so this continues even if the segment moves. */
+  private void purgeKeys(List<String> keys, TombstoneHorizon horizon) {
     if (!keys.isEmpty()) {
       threads.read(
-          () -> {
-            registry.purge(keys, horizon);
-            return keys;
+          () -> registry.purge(keys, horizon),
+          skipped -> {
+            if (!skipped.isEmpty()) {
+              threads.after(PURGE_RETRY_MILLIS, () -> purgeKeys(skipped, horizon));
+            }
           },
-          done -> SegmentLog.LOG.debugf("segment %d has forgotten %d names", segment, done.size()),
-          failed -> SegmentLog.LOG.debugf(failed, "segment %d has forgotten too little", segment));
+          failed -> SegmentLog.LOG.debugf(failed, "%d names are not purged", keys.size()));
     }
   }
 }

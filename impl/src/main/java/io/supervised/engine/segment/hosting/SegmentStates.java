@@ -49,6 +49,12 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   /** The running children of which a state has been acknowledged since they started. */
   private final Set<String> established = new HashSet<>();
 
+  /** The running children that have started without a record and have written no page, so that a termination need not look for pages. */
+  private final Set<String> withoutPages = ConcurrentHashMap.newKeySet();
+
+  /** The state rows that recent lookups have read together with the entries. Each serves one activation, unless the child's state is written first. */
+  private final Map<String, Optional<byte[]>> lookedUp = new ConcurrentHashMap<>();
+
   SegmentStates(int segment, SegmentHost host) {
     this.segment = segment;
     this.host = host;
@@ -74,6 +80,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
       return new ChildRegistry.CurrentState(inFlight, false);
     }
     String key = host.reader().key(segment, activation.child());
+    Optional<byte[]> row = lookedUp.remove(activation.child());
     if (host.registry().archive().isPresent() && host.plan().neverPassivates(activation.spec())) {
       Optional<ChildEntry> copy = host.registry().gridState(key);
       if (host.children().isStoreRefusing()
@@ -81,7 +88,28 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
         return new ChildRegistry.CurrentState(copy, false);
       }
     }
-    return host.registry().currentState(key, activation.hasState());
+    return row == null
+        ? host.registry().currentState(key, activation.hasState())
+        : host.registry().currentState(key, activation.hasState(), () -> row);
+  }
+
+  /** Keeps the state row of a child that is passivated or unknown, until {@link #dropLookedUpRows}. */
+  void lookedUp(String child, Optional<byte[]> row) {
+    lookedUp.put(child, row);
+  }
+
+  /** To be called periodically, and when the segment closes. */
+  void dropLookedUpRows() {
+    lookedUp.clear();
+  }
+
+  /** Notes whether a running child may have pages; for any thread. */
+  void setMayHavePages(String child, boolean mayHavePages) {
+    if (mayHavePages) {
+      withoutPages.remove(child);
+    } else {
+      withoutPages.add(child);
+    }
   }
 
   /**
@@ -143,6 +171,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   void onChildStopped(String child) {
     running.remove(child);
     established.remove(child);
+    withoutPages.remove(child);
   }
 
   private boolean isStateless(StoredSpec spec) {
@@ -203,10 +232,11 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     DesiredState left = remainder.isEmpty()
         ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
         : new DesiredState.SavedState(NO_START_ID, remainder.replaceIn(Snapshot.DROPPED));
+    boolean mayHavePages = !withoutPages.contains(child);
     var unused = pendingWrites
         .write(child, new ChildEntry(left, version, version, null))
         .thenAccept(outcome -> {
-          if (outcome.isSafe()) {
+          if (outcome.isSafe() && mayHavePages) {
             new StoredPages(host, segment, child).removeBefore(version);
           }
         });
@@ -224,13 +254,11 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   @Override
   public void put(String child, ChildEntry state) {
     String key = RegistryKey.stateOf(host.reader().key(segment, child));
-    if (established.contains(child)) {
-      Runnable write = () -> host.registry().putNextState(key, state);
-      if (!Batch.runAtEnd(write)) { // without holding up the other segments
-        write.run();
-      }
-    } else {
-      host.registry().put(key, state);
+    boolean isNext = established.contains(child);
+    lookedUp.remove(child);
+    Runnable write = () -> host.registry().putDirectly(key, state, isNext);
+    if (!Batch.runAtEnd(write)) { // without holding up the other segments
+      write.run();
     }
   }
 

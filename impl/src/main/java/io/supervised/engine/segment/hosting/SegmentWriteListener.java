@@ -12,22 +12,17 @@ record SegmentWriteListener(SegmentHost host) implements WriteListener {
   @Override
   public void written(String key, Version version, GridView before, GridView after) {
     int number = host.reader().segmentOfKey(key);
-    if (RegistryKey.isState(key)) { // a caller waits for it
-      host.onHostedDirectly(number, segment -> {
-        String child = name(key);
+    host.onHostedDirectly(number, segment -> {
+      String child = name(key);
+      if (RegistryKey.isState(key)) {
         segment.states().pendingWrites().written(child, version, before, after);
-        host.events().written(child);
-        segment.closing.releaseIfWritten();
-      });
-    } else {
-      host.onHosted(number, segment -> {
-        String child = name(key);
+      } else {
         segment.supervisor().written(child, version, before, after);
         segment.storage().writes.done(child, version);
-        host.events().written(child);
-        segment.closing.releaseIfWritten();
-      });
-    }
+      }
+      host.events().written(child);
+      segment.closing.releaseIfWritten();
+    });
   }
 
   @Override

@@ -15,8 +15,11 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.util.Comparator;
 import java.util.List;
@@ -96,7 +99,11 @@ public final class OnDemandChildren {
     List<SupervisedBean> fitting =
         candidates(child).filter(bean -> called.test(bean.type())).toList();
     if (fitting.size() == 1 && mayTry(child)) {
-      blockingExecutor.execute(() -> start(child, fitting.get(0)));
+      if (segments.isOpenHomeOf(child)) {
+        startHere(child, fitting.get(0));
+      } else {
+        blockingExecutor.execute(() -> start(child, fitting.get(0)));
+      }
     }
     return fitting.size() == 1 || segments.mayActivate(child); // another call may have activated it
   }
@@ -152,13 +159,24 @@ public final class OnDemandChildren {
         : entry.storedSpec().flatMap(this::bean).stream();
   }
 
+  /** The holder decides at once. Waiting calls repeat a start that it cannot settle. */
+  private void startHere(String child, SupervisedBean bean) {
+    StartOrder order = new StartOrder(
+        child, newStartId(bean), ChildSpecConverter.declared(bean).encoded());
+    var unused = segments.start(order).thenAccept(reply -> {
+      if (reply.kind() == Kind.CONFLICT) {
+        blockingExecutor.execute(() -> start(child, bean)); // which reports the reason
+      } else {
+        inFlight.remove(child);
+      }
+    });
+  }
+
+  /** Asks the registrar, for a name that was placed elsewhere or whose holder lacks the bean. */
   private void start(String child, SupervisedBean bean) {
     try {
-      UUID startId = CreatingMethods.existIn(bean.type())
-          ? StartCause.explicitCreation(UUID.randomUUID())
-          : StartCause.firstCall(UUID.randomUUID());
       var unused = operations
-          .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), startId)
+          .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), newStartId(bean))
           .whenComplete((result, failure) -> {
             if (failure != null) {
               OperationLog.LOG.notStartedOnDemand(
@@ -177,6 +195,12 @@ public final class OnDemandChildren {
       inFlight.remove(child);
       OperationLog.LOG.notStartedOnDemand(child, String.valueOf(refused.getMessage()));
     }
+  }
+
+  private static UUID newStartId(SupervisedBean bean) {
+    return CreatingMethods.existIn(bean.type())
+        ? StartCause.explicitCreation(UUID.randomUUID())
+        : StartCause.firstCall(UUID.randomUUID());
   }
 
   private static boolean allowsName(String name, SupervisedBean bean) {

@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.replica.SimulatedOwners.Owner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectWritesTest {
   private static final String CHILD = "order/\ud800";
@@ -84,7 +89,7 @@ class DirectWritesTest {
   @Test
   void an_owner_in_another_topology_does_not_apply_the_write() {
     Owner other = grid.owners.get(1);
-    other.topology = new DirectWrites.Topology(2, key -> SimulatedOwners.IDS);
+    other.topology = new DirectWrites.Topology(2, SimulatedOwners.IDS, key -> SimulatedOwners.IDS);
     write(STATE);
     grid.deliverAll();
     assertThat(outcomes).containsExactly(false);
@@ -150,5 +155,76 @@ class DirectWritesTest {
     write(TestEntries.state(5, 3, content));
     grid.deliverAll();
     assertThat(outcomes).containsExactly(true, true, false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_removal_and_a_newer_write_have_the_same_result_in_either_order(boolean removalFirst) {
+    byte[] newer = TestEntries.state(6, 1, new byte[] {2});
+    write(STATE);
+    grid.deliverAll();
+    Runnable removal = () -> grid.owners.get(1).writes.remove(KEY, STATE, outcomes::add);
+    List<Runnable> steps = List.of(removal, () -> write(newer));
+
+    for (int step : removalFirst ? List.of(0, 1) : List.of(1, 0)) {
+      steps.get(step).run();
+      grid.deliverAll();
+    }
+
+    assertThat(outcomes).containsExactly(true, true, removalFirst);
+    assertThat(grid.owners)
+        .allSatisfy(owner -> assertThat(owner.entries.get(KEY)).isEqualTo(newer));
+  }
+
+  @Test
+  void a_removal_waits_for_a_stable_topology_and_also_removes_an_older_copy() {
+    write(STATE);
+    grid.deliverAll();
+    Owner lagging = grid.owners.get(2);
+    lagging.entries.put(KEY, TestEntries.state(4, 1, new byte[] {0}));
+    lagging.topology = null;
+
+    grid.holder().writes.remove(KEY, STATE, outcomes::add);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true);
+    assertThat(lagging.entries).containsKey(KEY);
+
+    lagging.topology = grid.holder().topology;
+    List.copyOf(grid.timers).forEach(Runnable::run);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true, true);
+    assertThat(grid.owners).allSatisfy(owner -> assertThat(owner.entries).isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_entry_reaches_the_observers_of_owners_and_of_other_nodes_that_have_any(boolean observes) {
+    UUID other = SimulatedOwners.IDS.get(2);
+    grid.withoutObservers = observes ? Set.of() : Set.of(other);
+    List<UUID> observed = new ArrayList<>();
+    for (Owner node : grid.owners) {
+      node.topology = new DirectWrites.Topology(
+          2, SimulatedOwners.IDS, key -> SimulatedOwners.IDS.subList(0, 2));
+      node.writes.observe((key, entry) -> observed.add(node.id));
+    }
+
+    grid.holder().writes.write(CHILD, EntryCodec.of(TestEntries.active("order", 5)), outcomes::add);
+    write(STATE);
+    grid.deliverAll();
+
+    assertThat(outcomes).containsExactlyInAnyOrder(true, true);
+    assertThat(observed).isEqualTo(SimulatedOwners.IDS.subList(0, observes ? 3 : 2));
+    assertThat(grid.owners.get(2).entries).isEmpty();
+  }
+
+  @Test
+  void the_data_grid_keeps_internal_keys_and_all_removals_beside_the_previous_release() {
+    DirectWrites writes = grid.holder().writes;
+    assertThat(writes.covers(CHILD)).isTrue();
+    assertThat(writes.covers(RegistryKey.stateOf(TombstoneHorizon.NAME))).isFalse();
+
+    grid.level = DirectWrites.ENTRY_LEVEL - 1;
+
+    assertThat(writes.covers(CHILD)).isFalse();
   }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Three owners of all keys, connected by a queue. The first is the holder. Each can hand its entries to a fourth node, as a state transfer does. */
 final class SimulatedOwners {
   static final List<UUID> IDS = List.of(new UUID(0, 0), new UUID(0, 1), new UUID(0, 2));
-  private static final Topology FIRST = new Topology(1, key -> IDS);
+  private static final Topology FIRST = new Topology(1, IDS, key -> IDS);
 
   final List<Owner> owners = IDS.stream().map(Owner::new).toList();
   final Queue<Runnable> network = new ConcurrentLinkedQueue<>();
   final Queue<Runnable> timers = new ConcurrentLinkedQueue<>();
   volatile int bytesSent;
+  volatile int level = DirectWrites.ENTRY_LEVEL;
+  volatile Set<UUID> withoutObservers = Set.of();
 
   /** Runs before each access of a write to an owner. */
   Runnable onStep = () -> {};
@@ -50,8 +53,13 @@ final class SimulatedOwners {
 
     Owner(UUID id) {
       this.id = id;
-      this.writes =
-          new DirectWrites(id, this, (millis, task) -> timers.add(task), Runnable::run, () -> {});
+      this.writes = new DirectWrites(
+          id,
+          new DirectWrites.Members(() -> level, () -> withoutObservers),
+          this,
+          (millis, task) -> timers.add(task),
+          Runnable::run,
+          () -> {});
       writes.attach(this);
     }
 
@@ -89,6 +97,13 @@ final class SimulatedOwners {
       } else {
         done.run();
       }
+    }
+
+    @Override
+    public void remove(String key, byte[] expected, Runnable done) {
+      onStep.run();
+      entries.remove(key, expected);
+      done.run();
     }
 
     @Override

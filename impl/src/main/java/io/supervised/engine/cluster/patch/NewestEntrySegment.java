@@ -13,14 +13,14 @@ import org.infinispan.container.impl.PeekableTouchableContainerMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One segment of Infinispan's data container that never replaces a child's state by an older one. Infinispan evaluates the condition of a
- * write only on the primary owner and before it commits, so a delayed write would overwrite a state that was sent directly. Thread-safe.
+ * One segment of Infinispan's data container that never replaces the entry or state of a child by an older one. Infinispan evaluates the condition of a
+ * write only on the primary owner and before it commits, so a delayed write would overwrite one that was sent directly. Thread-safe.
  *
  * <p>Can be removed once the maps of a data container are configurable.
  */
-public final class NewestStateSegment extends PeekableTouchableContainerMap<Object, Object> {
+public final class NewestEntrySegment extends PeekableTouchableContainerMap<Object, Object> {
 
-  private NewestStateSegment(ConcurrentMap<Object, InternalCacheEntry<Object, Object>> entries) {
+  private NewestEntrySegment(ConcurrentMap<Object, InternalCacheEntry<Object, Object>> entries) {
     super(entries);
   }
 
@@ -30,23 +30,23 @@ public final class NewestStateSegment extends PeekableTouchableContainerMap<Obje
     var segments =
         (AtomicReferenceArray<@Nullable ConcurrentMap<Object, InternalCacheEntry<Object, Object>>>)
             PrivateField.SEGMENTS.get(container);
-    Supplier<Object> supplier = () -> new NewestStateSegment(new ConcurrentHashMap<>());
+    Supplier<Object> supplier = () -> new NewestEntrySegment(new ConcurrentHashMap<>());
     PrivateField.SEGMENT_SUPPLIER.set(container, supplier);
     for (int segment = 0; segment < segments.length(); segment++) {
       segments.updateAndGet(
-          segment, entries -> entries == null ? null : new NewestStateSegment(entries));
+          segment, entries -> entries == null ? null : new NewestEntrySegment(entries));
     }
   }
 
-  private static boolean isStateOfChild(Object key) {
-    return key instanceof String text && RegistryKey.isState(text) && !RegistryKey.isInternal(text);
+  private static boolean isOfChild(Object key) {
+    return key instanceof String text && !RegistryKey.isInternal(text);
   }
 
-  /** Returns a copy of a state, because the container changes an entry in place before it puts it back. */
+  /** Returns a copy, because the container changes an entry in place before it puts it back. */
   @Override
   public @Nullable InternalCacheEntry<Object, Object> get(Object key) {
     InternalCacheEntry<Object, Object> entry = peek(key);
-    return entry != null && isStateOfChild(key) ? entry.clone() : entry;
+    return entry != null && isOfChild(key) ? entry.clone() : entry;
   }
 
   @Override
@@ -56,9 +56,7 @@ public final class NewestStateSegment extends PeekableTouchableContainerMap<Obje
             key,
             entry,
             (present, next) ->
-                isStateOfChild(key) && EntryCodec.isNewer(frame(present), frame(next))
-                    ? present
-                    : next);
+                isOfChild(key) && EntryCodec.isNewer(frame(present), frame(next)) ? present : next);
   }
 
   private static byte[] frame(InternalCacheEntry<Object, Object> entry) {
