@@ -29,6 +29,13 @@ public final class Comparison {
           "stored-order", new Workload(Workload.Work.ORDER, true, DATABASE), Product.JDBC),
       new WorkloadCalls(
           "blocking", new Workload(Workload.Work.BLOCKING, false, ""), Product.THREAD_POOL),
+      new Lives("lives", new Workload(Workload.Work.LIFE, true, ""), Product.HAZELCAST),
+      new Lives(
+          "production-lives",
+          new Workload(Workload.Work.LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS),
+          Product.JDBC),
+      new ManyLives(
+          new Workload(Workload.Work.PURGED_LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS)),
       new Pages("stored-page", 1_000_000, DATABASE, Product.JDBC),
       new Pages("scanned-page", 100_000, "", Product.HAZELCAST),
       new IndexedCalls("no-index", new Workload(Workload.Work.TICKET, true, DATABASE)),

@@ -23,6 +23,11 @@ interface Contender {
     return add(counter, amount).toCompletableFuture().get(10, TimeUnit.SECONDS);
   }
 
+  /** Creates an order with a new number, pays 1 twice, deletes it, and returns what was paid. Each step waits for the one before. */
+  default long live(int number) throws Exception {
+    throw new UnsupportedOperationException("no lives");
+  }
+
   /** Subscribes this node to the ticks of all nodes, and returns the way to publish one without waiting for a subscriber. */
   default Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
     throw new UnsupportedOperationException("no topic");

@@ -103,6 +103,15 @@ final class HazelcastContender implements Contender {
   }
 
   @Override
+  public long live(int number) {
+    map.set(number, Order.sample());
+    map.executeOnKey(number, new Add(1));
+    long paid = map.executeOnKey(number, new Add(1));
+    map.delete(number);
+    return paid;
+  }
+
+  @Override
   public Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
     ITopic<Tick> topic = node.getTopic("ticks");
     topic.addMessageListener(message -> subscriber.accept(message.getMessageObject()));

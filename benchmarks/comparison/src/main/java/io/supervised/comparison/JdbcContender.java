@@ -15,6 +15,8 @@ import javax.sql.DataSource;
 
 /** A row for each counter; a call is SELECT FOR UPDATE, UPDATE and COMMIT. An order is read and written as 1 kB, without serializing it. */
 final class JdbcContender extends PooledContender {
+  private static final int ORDER_BYTES = 1_024;
+
   private final Workload workload = Workload.ofThisNode();
   private final DataSource database = workload.pool(Workload.IN_FLIGHT);
 
@@ -25,7 +27,8 @@ final class JdbcContender extends PooledContender {
         PreparedStatement insert = connection.prepareStatement(
             "INSERT INTO counter SELECT id, ? FROM generate_series(?, ?) id")) {
       create.execute("CREATE TABLE IF NOT EXISTS counter (id int PRIMARY KEY, state bytea)");
-      insert.setBytes(1, new byte[workload.work() == Workload.Work.ORDER ? 1_024 : Long.BYTES]);
+      insert.setBytes(
+          1, new byte[workload.work() == Workload.Work.ORDER ? ORDER_BYTES : Long.BYTES]);
       insert.setInt(2, from);
       insert.setInt(3, to - 1);
       insert.executeUpdate();
@@ -53,6 +56,25 @@ final class JdbcContender extends PooledContender {
       update.executeUpdate();
       connection.commit();
       return state.getLong(0);
+    }
+  }
+
+  @Override
+  public long live(int number) throws SQLException {
+    execute("INSERT INTO counter VALUES (?, ?)", number, new byte[ORDER_BYTES]);
+    addNow(number, 1);
+    long paid = addNow(number, 1);
+    execute("DELETE FROM counter WHERE id = ?", number);
+    return paid;
+  }
+
+  private void execute(String sql, Object... values) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int index = 0; index < values.length; index++) {
+        statement.setObject(index + 1, values[index]);
+      }
+      statement.executeUpdate();
     }
   }
 

@@ -13,7 +13,10 @@ import java.util.Base64;
 import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,8 @@ final class NodeMain {
   private static final long BETWEEN_COLLECTIONS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final Contender contender;
+  private final Executor requestThreads = Executors.newFixedThreadPool(Workload.IN_FLIGHT);
+  private final AtomicInteger lives = new AtomicInteger();
   private @Nullable Watch watch;
   private @Nullable Ticks ticks;
 
@@ -79,6 +84,7 @@ final class NodeMain {
       case "processor" ->
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+      case "lives" -> lives.get();
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
       case "pages" -> pages(Integer.parseInt(question[1]));
@@ -105,13 +111,29 @@ final class NodeMain {
 
   private String latency(int inFlight, BitSet counters) throws InterruptedException {
     int[] numbers = counters.stream().toArray();
+    boolean ofLives = Workload.ofThisNode().work().isLife();
     Latency seen = Latency.measure(inFlight, number -> {
+      if (ofLives) {
+        return CompletableFuture.supplyAsync(this::live, requestThreads);
+      }
       int counter = numbers[(int) (number % numbers.length)];
       return inFlight == 1
           ? CompletableFuture.completedStage(addNow(counter))
           : contender.add(counter, 1);
     });
     return seen.p50() + " " + seen.p99() + " " + seen.perSecond();
+  }
+
+  private long live() {
+    try {
+      long paid = contender.live(lives.getAndIncrement());
+      if (paid != 2) {
+        throw new IllegalStateException("an order has ended with " + paid + " instead of 2");
+      }
+      return paid;
+    } catch (Exception failed) {
+      throw new CompletionException(failed);
+    }
   }
 
   private String pages(int tickets) throws InterruptedException {

@@ -19,10 +19,7 @@ enum Product {
   /** One for this process. */
   Contender contender() {
     return switch (this) {
-      case SUPERVISED ->
-        Workload.ofThisNode().work().isTicket()
-            ? new SupervisedTickets()
-            : new SupervisedContender();
+      case SUPERVISED -> supervised(Workload.ofThisNode().work());
       case JGROUPS -> new JGroupsContender();
       case INFINISPAN -> new InfinispanContender();
       case PEKKO -> new PekkoContender();
@@ -30,6 +27,13 @@ enum Product {
       case JDBC -> new JdbcContender();
       case THREAD_POOL -> new PooledContender();
     };
+  }
+
+  private static Contender supervised(Workload.Work work) {
+    if (work.isLife()) {
+      return new SupervisedLives();
+    }
+    return work.isTicket() ? new SupervisedTickets() : new SupervisedContender();
   }
 
   @Override

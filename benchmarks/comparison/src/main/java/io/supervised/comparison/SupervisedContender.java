@@ -143,6 +143,9 @@ final class SupervisedContender implements Contender {
     if (WORKLOAD.work() == Workload.Work.IDLE_TICKET) {
       System.setProperty("supervised.bean.ticket.passivate-after", "1s");
     }
+    if (WORKLOAD.work() == Workload.Work.PURGED_LIFE) {
+      System.setProperty("supervised.names.remember-ended", ManyLives.RETENTION.toString());
+    }
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
     if (WORKLOAD

@@ -32,6 +32,10 @@ record Workload(Work work, boolean durable, String database, Setup setup) {
     ORDER,
     /** An order that is passivated after a second. */
     ENTITY,
+    /** An order that is created, changed twice and deleted. */
+    LIFE,
+    /** The same with tombstones that expire within seconds. */
+    PURGED_LIFE,
     BLOCKING,
     /** An entity without indexes. */
     TICKET,
@@ -41,6 +45,10 @@ record Workload(Work work, boolean durable, String database, Setup setup) {
     CHANGING_TICKET,
     /** An indexed ticket that is passivated after a second. */
     IDLE_TICKET;
+
+    boolean isLife() {
+      return this == LIFE || this == PURGED_LIFE;
+    }
 
     boolean isTicket() {
       return name().endsWith("TICKET");

@@ -1,0 +1,79 @@
+package io.supervised.comparison;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** What many {@link Lives} leave in the heap and in the table, once their tombstones have expired. */
+record ManyLives(Workload workload) implements Row {
+
+  /** The retention of tombstones. */
+  static final Duration RETENTION = Duration.ofSeconds(5);
+
+  private static final int WARM_UP_LIVES = 20_000;
+  private static final int LIVES = Integer.getInteger("lives", 2_000_000);
+  private static final Duration LIMIT = Duration.ofMinutes(Integer.getInteger("minutes", 28));
+
+  @Override
+  public String name() {
+    return "many-lives";
+  }
+
+  @Override
+  public List<Product> products() {
+    return List.of(Product.SUPERVISED);
+  }
+
+  @Override
+  public void measure(Product product, Figures figures) throws Exception {
+    WorkloadCalls.createSchema(workload);
+    try (Cluster cluster = new Cluster(product, 3, workload)) {
+      long warmUp = liveUntil(cluster, WARM_UP_LIVES);
+      reportRemains("before", cluster, figures);
+      long begun = System.nanoTime();
+      long lives = liveUntil(cluster, warmUp + LIVES) - warmUp;
+      figures.add("many lives, number", (double) lives);
+      figures.add("many lives, per second", lives * 1e9 / (double) (System.nanoTime() - begun));
+      reportRemains("after", cluster, figures);
+    }
+  }
+
+  private static long liveUntil(Cluster cluster, long total) throws IOException {
+    long begun = System.nanoTime();
+    while (cluster.first().number("lives") < total && System.nanoTime() - begun < LIMIT.toNanos()) {
+      cluster.first().ask("latency " + Workload.IN_FLIGHT + " " + Cluster.text(new BitSet()));
+    }
+    return cluster.first().number("lives");
+  }
+
+  private void reportRemains(String when, Cluster cluster, Figures figures)
+      throws IOException, SQLException {
+    // a segment purges a tombstone within two periods, each of which is up to twice the retention
+    long before;
+    long rows = rows();
+    do {
+      LockSupport.parkNanos(RETENTION.multipliedBy(3).toNanos());
+      before = rows;
+      rows = rows();
+    } while (rows < before);
+    figures.add("rows " + when + " many lives", (double) rows);
+    figures.add("MB of heap on three nodes " + when + " many lives", cluster.sum("heap") / 1e6);
+  }
+
+  private long rows() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(workload.database());
+        Statement statement = connection.createStatement();
+        ResultSet count = statement.executeQuery(
+            "SELECT COUNT(*) FROM " + WorkloadCalls.SCHEMA + ".supervised_entry")) {
+      count.next();
+      return count.getLong(1);
+    }
+  }
+}
