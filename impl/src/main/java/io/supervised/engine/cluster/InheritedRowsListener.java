@@ -15,7 +15,7 @@ import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
 import org.infinispan.remoting.transport.Address;
 
 /**
- * Has the store check this node's rows after a topology change. Only the primary owner of a key writes its row, and the previous owner may have
+ * Has the store check this node's rows after a topology change. The holder or the primary owner of a key writes its row, and that node may have
  * left with a backlog. While the members are the same as when this node joined, each of them still writes its own backlog.
  */
 @Listener(observation = Listener.Observation.POST)

@@ -9,8 +9,8 @@
  * <p>A comment that begins with "against" at the end of a line marks a rule, and names the failure that it prevents. A mutation
  * test removes each rule and checks that the failure occurs.
  *
- * <p>This package uses no clock, thread, random number or I/O; times and names arrive with the inputs. Everything is immutable
- * and deterministic, so a simulator can drive many nodes in one thread.
+ * <p>This package uses no clock, thread, random number or I/O; times and names arrive with the inputs. Everything is deterministic,
+ * so a simulator can drive many nodes in one thread. Only {@code ReplicaRound} is mutable; it waits for the peers that it is given.
  *
  * <p>In a node, {@code node.EventLoop} applies the inputs one at a time on the {@code loop} thread, and has their effects performed.
  * The {@code lease} thread supplies the ticks. Any other thread may read the latest {@code State} without a lock.
