@@ -36,7 +36,7 @@ final class TimeLimit {
       IDLE_MILLIS,
       TimeUnit.MILLISECONDS,
       new SynchronousQueue<>(),
-      task -> DaemonThreads.create(task, Thread.currentThread().getName() + "-jdbc"));
+      task -> DaemonThreads.create(task, threadName()));
 
   /** Counts down when late work has returned. */
   private final Set<CountDownLatch> late = ConcurrentHashMap.newKeySet();
@@ -60,7 +60,9 @@ final class TimeLimit {
     FutureTask<V> task = new FutureTask<>(work);
     CountDownLatch returned = new CountDownLatch(1);
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    String name = threadName();
     threads.execute(() -> {
+      Thread.currentThread().setName(name); // a thread dump shows for whom it works now
       Thread.currentThread().setContextClassLoader(loader);
       task.run();
       returned.countDown();
@@ -83,5 +85,9 @@ final class TimeLimit {
         task.cancel(true);
       }
     }
+  }
+
+  private static String threadName() {
+    return Thread.currentThread().getName() + "-jdbc";
   }
 }
