@@ -148,9 +148,8 @@ final class SupervisedContender implements Contender {
     }
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
-    if (WORKLOAD
-        .work()
-        .isTicket()) { // the first scan decodes all states, while the JIT compilers have priority
+    // The first scan and the first lives run cold code, while the JIT compilers have priority.
+    if (WORKLOAD.work().isTicket() || WORKLOAD.work().isLife()) {
       System.setProperty("supervised.call.deadline", "1m");
     }
     if (WORKLOAD.durable()) {
