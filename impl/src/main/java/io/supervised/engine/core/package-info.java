@@ -10,7 +10,7 @@
  * test removes each rule and checks that the failure occurs.
  *
  * <p>This package uses no clock, thread, random number or I/O; times and names arrive with the inputs. Everything is deterministic,
- * so a simulator can drive many nodes in one thread. Only {@code ReplicaRound} is mutable; it waits for the peers that it is given.
+ * so a simulator can drive many nodes in one thread. {@code ReplicaRound} is mutable, and waits for the peers that it is given.
  *
  * <p>In a node, {@code node.EventLoop} applies the inputs one at a time on the {@code loop} thread, and has their effects performed.
  * The {@code lease} thread supplies the ticks. Any other thread may read the latest {@code State} without a lock.
