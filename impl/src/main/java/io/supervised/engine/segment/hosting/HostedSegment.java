@@ -41,6 +41,7 @@ public final class HostedSegment implements SegmentChildren {
   private final SegmentStates states;
   final SegmentClosing closing;
   private final IdleSegmentWaiter idle;
+  final PassivationListener passivation;
   private @Nullable Token openToken;
   private boolean again;
 
@@ -66,6 +67,8 @@ public final class HostedSegment implements SegmentChildren {
         new PreReplication(host.threads()::execute, host.threads()::after),
         host.threads()::after,
         System::nanoTime);
+    this.passivation =
+        host.listenerFor(this); // last, since it publishes this segment to other threads
   }
 
   public SegmentSupervisor supervisor() {

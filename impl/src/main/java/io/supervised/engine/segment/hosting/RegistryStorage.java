@@ -52,7 +52,7 @@ final class RegistryStorage implements SegmentStorage {
   private final HostedSegment segment;
   private final int number;
   private final SegmentHost host;
-  private final PassivationListener passivation;
+
   final InFlightWrites writes = new InFlightWrites();
   final SegmentStates states;
   private final EntityScan entities;
@@ -69,7 +69,6 @@ final class RegistryStorage implements SegmentStorage {
     this.host = segment.host;
     this.states = new SegmentStates(number, host);
     this.entities = new EntityScan(number, host);
-    this.passivation = host.listenerFor(segment);
   }
 
   // ---- reading
@@ -143,7 +142,7 @@ final class RegistryStorage implements SegmentStorage {
                   names.omitted() > 0 || host.reader().archiveOf(number).isPresent();
               segment.supervisor().evicted().omitted(names.omitted(), hasMore);
               if (hasMore) {
-                passivation.invalidate();
+                segment.passivation.invalidate();
               }
               known.accept(names.entries());
               if (!names.complete()) {
@@ -321,7 +320,7 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void passivated(String name, ChildEntry entry) {
-    passivation.passivated(name, entry);
+    segment.passivation.passivated(name, entry);
   }
 
   // ---- writing
@@ -329,7 +328,7 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public void put(String child, ChildEntry entry) {
     writes.add(child, entry);
-    passivation.written(child, entry);
+    segment.passivation.written(child, entry);
     host.groups().onEntry(child, entry);
     host.reader().learn(number, child, entry);
     host.registry().putDirectly(host.reader().key(number, child), entry, false);
