@@ -257,7 +257,8 @@ final class Activation {
     }
     boolean endedHere = grant.owns(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
-      decision.deleteState(); // again, for the receipt of a message that was in progress
+      decision
+          .deleteStateWhenReplicated(); // again, for the receipt of a message that was in progress
     }
     return endedHere
         ? decision

@@ -332,8 +332,7 @@ final class ChildController {
     }
     pendingMove = 0;
     if (arrived) {
-      decision.make(new DesiredState.Placed(moved.segment()));
-      decision.deleteState();
+      decision.departed(moved.segment());
     } else {
       context.storage().retryLater(name);
     }

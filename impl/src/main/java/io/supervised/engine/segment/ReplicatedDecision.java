@@ -107,7 +107,7 @@ final class ReplicatedDecision {
 
     boolean purgeable = entry.isTemporary() && context.node().declared(name).isEmpty();
     make(new DesiredState.Ended(operation, purgeable));
-    deleteState();
+    deleteStateWhenReplicated();
   }
 
   /** The child keeps its identity and state, without an instance. */
@@ -121,9 +121,27 @@ final class ReplicatedDecision {
         record.history().passivated());
   }
 
-  /** Deletes the state, which no activation in this segment will need. */
-  void deleteState() {
-    context.storage().deleteState(name, record.spec(), grant.nextWrite());
+  /**
+   * Deletes the state of a terminated child once all members have its tombstone. Until then, the next holder may still run the child. If this holder
+   * fails first, the state is purged with the tombstone.
+   */
+  void deleteStateWhenReplicated() {
+    Runnable deletion = prepareDeletion();
+    var unused = whenReplicated().thenAccept(known -> {
+      if (known) {
+        deletion.run();
+      }
+    });
+  }
+
+  /** Records that the child has arrived in another segment, and deletes the state that it has left here. */
+  void departed(int segment) {
+    make(new DesiredState.Placed(segment));
+    prepareDeletion().run();
+  }
+
+  private Runnable prepareDeletion() {
+    return context.storage().prepareDeletion(name, record.spec(), grant.nextWrite());
   }
 
   /** Makes a new decision, together with a report of the child's upcoming status. */

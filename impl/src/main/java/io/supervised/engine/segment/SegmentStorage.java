@@ -25,8 +25,12 @@ public interface SegmentStorage {
   /** Replicates a state for the child's next activation. */
   CompletionStage<WriteOutcome> writeState(String child, ChildEntry state);
 
-  /** Deletes the state of a child that has been terminated or has left the segment. */
-  void deleteState(String child, StoredSpec spec, Version version);
+  /**
+   * Prepares to delete the state of a child that has been terminated or has left the segment, while its activation is still known.
+   *
+   * @return the action that deletes it, unless a later version has been written by then
+   */
+  Runnable prepareDeletion(String child, StoredSpec spec, Version version);
 
   /** Removes tombstones from the registry. */
   void purge(List<String> children, TombstoneHorizon horizon);

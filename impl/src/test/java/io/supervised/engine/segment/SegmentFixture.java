@@ -357,8 +357,8 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   }
 
   @Override
-  public void deleteState(String child, StoredSpec spec, Version version) {
-    states.remove(child);
+  public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
+    return () -> states.remove(child);
   }
 
   @Override

@@ -195,8 +195,8 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
   }
 
   @Override
-  public void deleteState(String child, StoredSpec spec, Version version) {
-    // no child has state
+  public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
+    return () -> {}; // no child has state
   }
 
   @Override

@@ -220,9 +220,11 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   }
 
   @Override
-  public void deleteState(String child, StoredSpec spec, Version version) {
+  public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
     DesiredState nothing = new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE);
-    var unused = states.write(child, new ChildEntry(nothing, version, version, null));
+    return () -> {
+      var unused = states.write(child, new ChildEntry(nothing, version, version, null));
+    };
   }
 
   @Override

@@ -65,8 +65,9 @@ class StateOwnershipTest {
     assertThat(isSaved(fixture, token)).isTrue();
     fixture.slowToStop = true;
     fixture.terminate("x", 2);
+    fixture.replicate();
     assertThat(fixture.states).isEmpty();
-    assertThat(save(fixture, token)).isNotDone();
+    assertThat(isSaved(fixture, token)).isTrue();
     assertThat(fixture.states).isEmpty();
 
     fixture.start("once", 3, "EUR", Restart.TEMPORARY);
@@ -75,7 +76,38 @@ class StateOwnershipTest {
         .isCompletedWithValue(true);
     assertThat(fixture.states).containsKey("once");
     fixture.exits("once", ExitReason.NORMAL);
+    fixture.replicate();
     assertThat(fixture.states).isEmpty();
+  }
+
+  /** If only the deletion of the state outlived the holder, the next one would run the child on an empty state. */
+  @Test
+  void the_state_is_kept_until_the_termination_is_acknowledged() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    assertThat(isSaved(fixture, fixture.tokenOf("x"))).isTrue();
+    fixture.terminate("x", 2);
+    assertThat(fixture.states).containsKey("x");
+
+    fixture.replicateDuringViewChange();
+    assertThat(fixture.states).containsKey("x");
+
+    fixture.segment.retryWrite("x");
+    fixture.replicate();
+    assertThat(fixture.states).isEmpty();
+  }
+
+  @Test
+  void the_state_is_kept_if_another_holder_overrules_the_termination() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    assertThat(isSaved(fixture, fixture.tokenOf("x"))).isTrue();
+    DesiredState started = fixture.entry("x").desired();
+    fixture.terminate("x", 2);
+
+    Version later = SampleEntries.version(2, 1);
+    fixture.segment.superseded("x", new ChildEntry(started, later, later, null));
+    fixture.replicate();
+
+    assertThat(fixture.states).containsKey("x");
   }
 
   @Test

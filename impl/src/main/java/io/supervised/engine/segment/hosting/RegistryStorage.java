@@ -340,13 +340,11 @@ final class RegistryStorage implements SegmentStorage {
   }
 
   @Override
-  public void deleteState(String child, StoredSpec spec, Version version) {
+  public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
     ChildEntry entry = segment.supervisor().known(child);
-    if (entry != null && entry.desired() instanceof DesiredState.Ended) {
-      states.deleteTerminated(child, spec, version);
-    } else {
-      states.deleteMoved(child, spec, version);
-    }
+    return entry != null && entry.desired() instanceof DesiredState.Ended
+        ? states.deletionOfTerminated(child, spec, version)
+        : () -> states.deleteMoved(child, spec, version);
   }
 
   @Override

@@ -183,25 +183,25 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   void deleteMoved(String child, StoredSpec spec, Version version) {
     if (isStateless(spec)) {
       withRecordBefore(
-          version, child, record -> delete(child, spec, version, record, Ledger.EMPTY));
+          version, child, record -> delete(child, spec, version, record, Ledger.EMPTY, true));
     } else {
-      delete(child, spec, version, Snapshot.NONE, Ledger.EMPTY);
+      delete(child, spec, version, Snapshot.NONE, Ledger.EMPTY, true);
     }
   }
 
-  /** Deletes the record of a terminated child, and reports its outbox unless a running activation drains that. */
-  void deleteTerminated(String child, StoredSpec spec, Version version) {
+  /** The action that deletes the record of a terminated child, and reports its outbox unless a running activation drains that. */
+  Runnable deletionOfTerminated(String child, StoredSpec spec, Version version) {
     Snapshot known = running.get(child);
+    boolean mayHavePages = !withoutPages.contains(child);
     if (known != null) {
-      delete(child, spec, version, known, Ledger.remainderOf(known));
-      return;
+      return () -> delete(child, spec, version, known, Ledger.remainderOf(known), mayHavePages);
     }
-    withRecordBefore(version, child, record -> {
+    return () -> withRecordBefore(version, child, record -> {
       host.children().deliveries().dropped(child, PendingWork.of(record).messages());
       if (Ledger.losesReminders(record)) {
         LedgerLog.LOG.remindersDeleted(child);
       }
-      delete(child, spec, version, record, Ledger.remainderOf(record));
+      delete(child, spec, version, record, Ledger.remainderOf(record), mayHavePages);
     });
   }
 
@@ -221,7 +221,12 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   }
 
   private void delete(
-      String child, StoredSpec spec, Version version, Snapshot record, Ledger remainder) {
+      String child,
+      StoredSpec spec,
+      Version version,
+      Snapshot record,
+      Ledger remainder,
+      boolean mayHavePages) {
     boolean startedAgain = pendingWrites
         .inFlight(child)
         .filter(entry -> entry.written().compareTo(version) > 0)
@@ -232,7 +237,6 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     DesiredState left = remainder.isEmpty()
         ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
         : new DesiredState.SavedState(NO_START_ID, remainder.replaceIn(Snapshot.DROPPED));
-    boolean mayHavePages = !withoutPages.contains(child);
     var unused = pendingWrites
         .write(child, new ChildEntry(left, version, version, null))
         .thenAccept(outcome -> {
