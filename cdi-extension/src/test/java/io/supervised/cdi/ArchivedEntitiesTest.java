@@ -23,6 +23,7 @@ import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeTimerProbe;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
@@ -292,8 +293,10 @@ class ArchivedEntitiesTest {
     alarms.forEach(name -> node.child(Alarm.class, name).call(Alarm::name));
     await()
         .atMost(SOON)
-        .until(
-            () -> new ArchiveProbe(node).registry().gridState("alarm-started").isPresent());
+        .until(() -> new ArchiveProbe(node)
+            .registry()
+            .readState("alarm-started", Consistency.IN_SYNC)
+            .isPresent());
 
     outage = true;
     await().atMost(SOON).until(() -> node.problems().affectedByKind().containsKey("store-failing"));

@@ -1,7 +1,7 @@
 package io.supervised.engine;
 
+import io.supervised.engine.admin.backup.BackupMarker;
 import io.supervised.engine.node.NodeWiring;
-import io.supervised.engine.registry.BackupMarker;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.StoreMetrics;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -120,6 +121,10 @@ class ArchitectureTest {
         .and(uses("admin", belowNode + " operator node"))
         .check(classes);
   }
+
+  @ArchTest
+  static final ArchRule packages_form_no_cycle =
+      slices().matching(ENGINE + ".(**)").should().beFreeOfCycles();
 
   private static ArchRule uses(String area, String others) {
     String[] allowed = Stream.concat(Stream.of(area), Stream.of(others.split(" ")))

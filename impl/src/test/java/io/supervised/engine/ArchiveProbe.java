@@ -26,7 +26,7 @@ public record ArchiveProbe(ClusterSupervisor supervisor) {
     await().atMost(SOON).pollDelay(Duration.ZERO).until(() -> {
       probes.forEach(ArchiveProbe::sweep);
       return probes.stream()
-          .allMatch(probe -> probe.registry().forEachResident((key, entry) -> {}) == 0);
+          .allMatch(probe -> probe.registry().listings().forEachResident((key, entry) -> {}) == 0);
     });
   }
 }

@@ -23,7 +23,7 @@ import io.supervised.engine.ReleasedBank.Notice;
 import io.supervised.engine.ReleasedBank.Office;
 import io.supervised.engine.ReleasedBank.Payment;
 import io.supervised.engine.ReleasedBank.Savings;
-import io.supervised.engine.registry.store.FailurePolicy;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.BackupCluster;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,11 +4,11 @@ import io.supervised.Child;
 import io.supervised.SerializationException;
 import io.supervised.Supervised;
 import io.supervised.engine.admin.backup.BackupReader;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.child.bean.BeanNames;
-import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Route;
@@ -148,7 +148,7 @@ public final class BackupCheck {
   private static Supervised annotation(Class<?> type) {
     return Stream.<Class<?>>concat(
             Stream.of(type), Stream.of(type.getAnnotations()).map(Annotation::annotationType))
-        .flatMap(annotated -> EntityType.definition(annotated).stream())
+        .flatMap(annotated -> BeanAnnotations.definition(annotated).stream())
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(type.getName() + " is not @Supervised"));
   }

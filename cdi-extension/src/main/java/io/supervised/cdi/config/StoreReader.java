@@ -1,7 +1,7 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.registry.store.FailurePolicy;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

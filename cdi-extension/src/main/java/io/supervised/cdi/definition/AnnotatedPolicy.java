@@ -5,6 +5,7 @@ import io.supervised.Strategy;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
@@ -43,7 +44,7 @@ public final class AnnotatedPolicy {
   public static BeanPolicy ofEntity(Class<?> type, BeanPolicy policy, Consumer<String> objections) {
     EntityType entity = EntityType.of(type).orElseThrow();
     OnDemand demand = policy.onDemand().orElseThrow();
-    SupervisedEntity annotation = EntityType.annotation(type).orElseThrow();
+    SupervisedEntity annotation = BeanAnnotations.entity(type).orElseThrow();
     if (type.isAnnotationPresent(Supervised.class)) {
       objections.accept("has both @Supervised and @SupervisedEntity: remove one");
     }

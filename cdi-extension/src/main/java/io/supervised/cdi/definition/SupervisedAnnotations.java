@@ -1,6 +1,7 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Supervised;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.child.bean.EntityType;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.lang.annotation.Annotation;
@@ -21,8 +22,9 @@ public final class SupervisedAnnotations {
   public static Optional<Supervised> of(AnnotatedType<?> type) {
     Class<?> bean = type.getJavaClass();
     return find(type.getAnnotations(), new HashSet<>())
-        .flatMap(found ->
-            EntityType.of(bean).isPresent() ? EntityType.definition(bean) : Optional.of(found));
+        .flatMap(found -> EntityType.of(bean).isPresent()
+            ? BeanAnnotations.definition(bean)
+            : Optional.of(found));
   }
 
   private static Optional<Supervised> find(Collection<Annotation> annotations, Set<Class<?>> seen) {

@@ -3,6 +3,7 @@ package io.supervised.engine.admin;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.log.AdminLog;
 import java.util.Map;
 
 /** Executes the write requests that map to one method of {@link Supervisor}. */

@@ -2,6 +2,7 @@ package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.AdminServer;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.node.options.AdminOptions;
 import java.io.IOException;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import io.supervised.Supervisor;
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
 import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Request;
+import io.supervised.engine.admin.log.AdminLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

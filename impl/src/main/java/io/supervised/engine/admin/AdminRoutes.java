@@ -5,8 +5,8 @@ import static io.supervised.engine.admin.http.Permission.READ;
 import static io.supervised.engine.admin.http.Permission.TOKEN;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.node.event.NodeHealth;
 import java.io.InputStream;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class AdminRoutes {
         "/api/children", READ, request -> Response.of(reports.children(request.parameters())));
 
     AdminActions actions = new AdminActions(node.supervisor());
-    Route explain =
+    HttpRoute explain =
         request -> Response.of(reports.child(request.required("name"), request, details));
     for (String child : CHILD_PATHS) {
       routes.get(child, READ, explain);
@@ -92,7 +92,7 @@ public final class AdminRoutes {
   }
 
   /** Serves a static file of the page. The files contain no data of the cluster. */
-  private static Route page(String resource, String contentType) {
+  private static HttpRoute page(String resource, String contentType) {
     return request -> Response.stream(contentType + "; charset=utf-8", out -> {
       try (InputStream file = AdminRoutes.class.getResourceAsStream(resource)) {
         Objects.requireNonNull(file, resource).transferTo(out);

@@ -2,6 +2,7 @@ package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
 import io.supervised.engine.admin.http.Fields.Inline;
+import io.supervised.engine.admin.log.AdminLog;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

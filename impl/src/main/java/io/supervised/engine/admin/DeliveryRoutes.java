@@ -1,11 +1,12 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.admin.http.Warning;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ParkedSweep;
 import io.supervised.engine.ledger.PendingDelivery;
@@ -115,7 +116,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
     return delivery.failures() > 0 ? "retrying" : "pending";
   }
 
-  private static Route change(BiConsumer<String, String> action) {
+  private static HttpRoute change(BiConsumer<String, String> action) {
     return request -> {
       action.accept(request.required("name"), request.required("id"));
       return Response.of(Map.of("done", true));

@@ -1,9 +1,10 @@
 package io.supervised.engine.admin;
 
 import io.supervised.Supervisor;
+import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Starts to drain the local node, and waits for the end of the drain for as long as the parameter {@code wait} allows. */
-record DrainRoute(Supervisor supervisor) implements Route {
+record DrainRoute(Supervisor supervisor) implements HttpRoute {
 
   @Override
   public Response handle(Request request) {

@@ -6,6 +6,7 @@ import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.BulkTermination;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;

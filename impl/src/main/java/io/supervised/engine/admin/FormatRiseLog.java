@@ -1,5 +1,6 @@
 package io.supervised.engine.admin;
 
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.format.FormatGate;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -4,6 +4,7 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.LockTable.HeldLock;
 import java.time.Duration;

@@ -1,12 +1,13 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.Fields.Inline;
+import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.registry.store.RowLoss;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.RowLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  */
 public record LossRoute(
     Node node, Optional<Store> store, Supplier<Set<Integer>> lostSegments, int segments)
-    implements Route {
+    implements HttpRoute {
 
   private record Consequence(String message) {}
 

@@ -4,6 +4,7 @@ import io.supervised.PassivatedChild;
 import io.supervised.PassivatedPage;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminReports.Page;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.segment.directory.PassivatedChildren;
 import java.util.List;
 import java.util.Map;

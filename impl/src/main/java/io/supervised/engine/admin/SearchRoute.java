@@ -5,7 +5,9 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.node.IndexedTypes;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.query.QuerySource;
 import io.supervised.engine.node.query.TextQuery;
@@ -29,7 +31,7 @@ public record SearchRoute(Node node) {
   private Response search(Request request) {
     String type = request.required("type");
     Map<String, QuerySource> sources = new TreeMap<>();
-    QuerySource.forEachIndexedType(
+    IndexedTypes.forEach(
         node.parts(),
         (prefix, bean) -> sources.put(
             prefix.substring(0, prefix.length() - 1),

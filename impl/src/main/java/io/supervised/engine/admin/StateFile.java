@@ -13,6 +13,7 @@ import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.operator.JsonState;
 import java.io.ByteArrayOutputStream;
 import java.io.CharConversionException;

@@ -7,6 +7,7 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;

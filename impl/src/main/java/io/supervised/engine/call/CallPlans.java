@@ -1,8 +1,8 @@
 package io.supervised.engine.call;
 
 import io.supervised.ReadOnly;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
-import io.supervised.engine.child.bean.EntityType;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
@@ -58,7 +58,7 @@ final class CallPlans {
 
   /** Whether a class is annotated as a supervised bean, but is not deployed as one. */
   boolean isUndiscovered(Class<?> type) {
-    return EntityType.definition(type).isPresent()
+    return BeanAnnotations.definition(type).isPresent()
         && beans.stream().noneMatch(type::isAssignableFrom);
   }
 }

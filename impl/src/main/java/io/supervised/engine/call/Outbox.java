@@ -90,6 +90,7 @@ final class Outbox {
   }
 
   private void flush() {
+    assert Thread.holdsLock(this);
     while (!waiting.isEmpty() && !broken && !backingOff && !(probing && !sent.isEmpty())) {
       if (sent.isEmpty() && !beginStream()) {
         backOff();
@@ -335,6 +336,7 @@ final class Outbox {
 
   /** Updates the stream after a call is answered, refused or expired. A broken stream ends with its last call. */
   private void advanceStream() {
+    assert Thread.holdsLock(this);
     if (sent.isEmpty() && broken) {
       NodeId refusing = requireNonNull(host);
       broken = false;
@@ -351,6 +353,7 @@ final class Outbox {
   }
 
   private void retireIfEmpty() {
+    assert Thread.holdsLock(this);
     if (waiting.isEmpty() && sent.isEmpty() && !retired) {
       retired = true;
       endStream();

@@ -4,6 +4,7 @@ import io.supervised.StateUnavailableException;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.UnreadableStateException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.child.log.ChildLog;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.metrics.LatencyHistogram;

@@ -2,6 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,6 +7,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.log.ChildLog;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;

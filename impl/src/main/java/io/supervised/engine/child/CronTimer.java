@@ -4,6 +4,7 @@ import io.supervised.Cron.Missed;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.log.ChildLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

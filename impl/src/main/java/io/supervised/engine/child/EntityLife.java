@@ -4,6 +4,7 @@ import io.supervised.engine.child.commit.Creation;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.log.ChildLog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.log.ChildLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

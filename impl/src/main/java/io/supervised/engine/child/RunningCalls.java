@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.child.log.ChildLog;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

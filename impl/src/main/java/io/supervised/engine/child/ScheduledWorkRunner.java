@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.log.ChildLog;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.StageExpiredException;
+import io.supervised.engine.child.log.ChildLog;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;

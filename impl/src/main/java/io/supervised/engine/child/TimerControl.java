@@ -13,7 +13,7 @@ public record TimerControl(ChildHost host) {
     host.all().forEach(child -> child.timers().clockChanged());
   }
 
-  /** Enters how long it takes until each child has something to do; zero or less while it is busy. */
+  /** Adds the time until each child's next timer; zero or less while it is busy. */
   public void collectWaits(Map<String, Duration> waits) {
     for (LiveChild child : host.all()) {
       Stream<Duration> own = child.calls().isBusy() || child.heldEvents().isReleasing()

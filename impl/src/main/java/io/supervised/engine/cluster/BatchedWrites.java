@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.registry.EntryCodec;
 import java.util.HashMap;
 import java.util.HashSet;

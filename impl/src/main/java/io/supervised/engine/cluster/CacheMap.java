@@ -1,14 +1,16 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.NotExecutedException;
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.cluster.patch.RemoteReader;
+import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.EntryArchive;
-import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.replica.DirectWrites;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.Store;
@@ -39,7 +41,7 @@ import org.infinispan.remoting.transport.Address;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the registry's map on an Infinispan cache. */
-public final class CacheMap implements ReplicatedMap {
+public final class CacheMap implements ImportTarget {
 
   private final Cache<String, byte[]> cache;
   private final InternalDataContainer<?, ?> container;
@@ -250,7 +252,7 @@ public final class CacheMap implements ReplicatedMap {
   @Override
   public byte @Nullable [] getLocal(String key) {
     CacheEntry<?, ?> entry = cache.getAdvancedCache().getDataContainer().peek(key);
-    return entry == null ? null : WriteThroughStore.frame(entry.getValue());
+    return entry == null ? null : StorageFormat.frame(entry.getValue());
   }
 
   @Override
@@ -274,7 +276,7 @@ public final class CacheMap implements ReplicatedMap {
   public List<Map<String, byte[]>> localSnapshot() {
     List<Map<String, byte[]>> copies = evicting
         .map(source -> segments().mapToObj(source::snapshot).toList())
-        .orElseGet(ReplicatedMap.super::localSnapshot);
+        .orElseGet(ImportTarget.super::localSnapshot);
     checkRunning();
     return copies;
   }
@@ -283,14 +285,14 @@ public final class CacheMap implements ReplicatedMap {
   public SegmentListing list(int segment, boolean withEvicted) {
     byte[] listing = evicts() ? get(EvictingSegment.listingKey(segment, withEvicted)) : null;
     return listing == null
-        ? ReplicatedMap.super.list(segment, withEvicted)
+        ? ImportTarget.super.list(segment, withEvicted)
         : SegmentListing.fromBytes(listing);
   }
 
   @Override
   public long listAll(boolean withEvicted, BiConsumer<String, byte[]> action) {
     if (!evicts()) {
-      return ReplicatedMap.super.listAll(withEvicted, action);
+      return ImportTarget.super.listAll(withEvicted, action);
     }
     long omitted = 0;
     for (int segment : segments().toArray()) {
@@ -346,8 +348,7 @@ public final class CacheMap implements ReplicatedMap {
     } else {
       container.forEach(
           IntSets.immutableSet(segment),
-          entry ->
-              action.accept((String) entry.getKey(), WriteThroughStore.frame(entry.getValue())));
+          entry -> action.accept((String) entry.getKey(), StorageFormat.frame(entry.getValue())));
     }
     checkRunning();
   }

@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.reactivex.rxjava3.schedulers.Schedulers;
+import io.supervised.engine.cluster.log.ClusterLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,6 +5,8 @@ import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.cluster.jgroups.QuietCloser;
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.GridTransport;
 import io.supervised.engine.cluster.patch.LibraryCheck;
 import io.supervised.engine.cluster.patch.OutdatedWriteRetrier;
@@ -12,11 +14,11 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.ReplicaGuard;
-import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.replica.CatchUpGuard;
 import io.supervised.engine.registry.replica.DirectWrites;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
@@ -204,7 +206,7 @@ public final class Cluster {
    * @param senders runs tasks that may block on another node
    * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
-  public ReplicatedMap startData(
+  public ImportTarget startData(
       ClusterEvents events, DirectWrites.Members members, Scheduler scheduler, Executor senders) {
     FallbackCounter repeated = new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
     DirectWrites direct = grid()
@@ -221,10 +223,10 @@ public final class Cluster {
     }
   }
 
-  private ReplicatedMap startCache(ClusterEvents events, DirectWrites direct) {
+  private ImportTarget startCache(ClusterEvents events, DirectWrites direct) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store(), direct);
+    ImportTarget map = new CacheMap(cache, !options.distributed(), options.store(), direct);
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).forwardTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRowsListener(cache, map, store));

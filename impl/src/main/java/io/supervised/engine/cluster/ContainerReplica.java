@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.NewestEntrySegment;
+import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
 import io.supervised.engine.registry.store.Store;
@@ -95,7 +96,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
   @Override
   public byte @Nullable [] get(String key) {
     CacheEntry<?, ?> entry = container.peek(partitioner.getSegment(key), key);
-    return entry == null ? null : WriteThroughStore.frame(entry.getValue());
+    return entry == null ? null : StorageFormat.frame(entry.getValue());
   }
 
   @Override
@@ -121,7 +122,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
         partitioner.getSegment(key),
         key,
         (same, present, factory) ->
-            present == null || Arrays.equals(WriteThroughStore.frame(present.getValue()), expected)
+            present == null || Arrays.equals(StorageFormat.frame(present.getValue()), expected)
                 ? null
                 : present);
     journals.ifPresentOrElse(store -> store.remove(key, expected).thenRun(done), done);

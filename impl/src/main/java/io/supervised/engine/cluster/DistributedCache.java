@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
+import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.PartitionedCache;
 import java.util.HashMap;
@@ -134,7 +135,7 @@ public final class DistributedCache implements PartitionedCache {
   }
 
   private static void put(InternalCacheEntry<Object, Object> entry, Map<String, byte[]> entries) {
-    entries.put((String) entry.getKey(), WriteThroughStore.frame(entry.getValue()));
+    entries.put((String) entry.getKey(), StorageFormat.frame(entry.getValue()));
   }
 
   private LocalizedCacheTopology topology() {

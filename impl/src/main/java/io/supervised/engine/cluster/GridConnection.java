@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.cluster.jgroups.QuietCloser;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;

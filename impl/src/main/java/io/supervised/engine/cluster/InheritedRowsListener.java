@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.LocalEntries;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +20,7 @@ import org.infinispan.remoting.transport.Address;
  * left with a backlog. While the members are the same as when this node joined, each of them still writes its own backlog.
  */
 @Listener(observation = Listener.Observation.POST)
-public final class InheritedRowsListener implements Store.Entries {
+public final class InheritedRowsListener implements LocalEntries {
 
   private final Cache<String, byte[]> cache;
   private final ReplicatedMap map;

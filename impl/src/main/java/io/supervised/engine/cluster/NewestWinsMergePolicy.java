@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.registry.EntryCodec;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  * Resolves conflicts when a network partition heals: the entry with the highest version wins, from either side.
  * Infinispan passes entries in storage format, as wrapped arrays.
  */
-public final class NewestWinsMergePolicy implements EntryMergePolicy<Object, Object> {
+public final class NewestWinsMergePolicy
+    implements EntryMergePolicy<Object, Object>, ConflictResolutionRetrier.ConflictSource {
 
   private volatile Consumer<Object> conflicts = key -> {};
 
-  /** From now on, passes the key of each conflict to this listener instead of the previous one. */
+  @Override
   public void onConflict(Consumer<Object> listener) {
     conflicts = listener;
   }

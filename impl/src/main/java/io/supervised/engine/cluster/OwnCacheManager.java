@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.cluster.patch.GridEventLogger;
 import io.supervised.engine.cluster.patch.InitialTransfer;

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.cluster.jgroups.GroupChannel;
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.BatchFailures;
 import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.InitialTransfer;

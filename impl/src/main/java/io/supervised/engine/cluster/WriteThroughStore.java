@@ -1,7 +1,8 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
-import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.cluster.patch.StorageFormat;
+import io.supervised.engine.registry.spill.Spiller;
 import io.supervised.engine.registry.store.Store;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.infinispan.Cache;
-import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.container.DataContainer;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.factories.ComponentRegistry;
@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * or is failing. Infinispan instantiates this class but never reads from it: stored and replicated entries must
  * be compared by version, and Infinispan would just pick one.
  */
-public final class WriteThroughStore implements NonBlockingStore<Object, Object> {
+public final class WriteThroughStore
+    implements NonBlockingStore<Object, Object>, EvictingContainer.Installer {
 
-  /** The property that holds the {@link HeapEvictor}. */
+  /** The property that holds the {@link Spiller}. */
   static final String EVICTION = "eviction";
 
   private volatile Optional<EvictingContainer> evicting = Optional.empty();
@@ -36,13 +37,14 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   private volatile @Nullable DataContainer<?, ?> memory;
 
   /** Returns the store of a cache that is configured with one. */
-  public static WriteThroughStore of(Cache<?, ?> cache) {
+  static WriteThroughStore of(Cache<?, ?> cache) {
     return ComponentRegistry.componentOf(cache, PersistenceManager.class)
         .getStores(WriteThroughStore.class)
         .iterator()
         .next();
   }
 
+  @Override
   public Optional<EvictingContainer> evicting() {
     return evicting;
   }
@@ -57,7 +59,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   public CompletionStage<Void> start(InitializationContext context) {
     executor = context.getNonBlockingExecutor();
     // the only callback between the creation of the data container and the first state transfer
-    if (context.getConfiguration().properties().get(EVICTION) instanceof HeapEvictor eviction) {
+    if (context.getConfiguration().properties().get(EVICTION) instanceof Spiller eviction) {
       evicting = Optional.of(new EvictingContainer(context.getCache(), eviction));
     }
     return CompletableFuture.completedStage(null);
@@ -86,7 +88,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
     }
 
     return target
-        .write(String.valueOf(entry.getKey()), frame(value))
+        .write(String.valueOf(entry.getKey()), StorageFormat.frame(value))
         .thenRunAsync(() -> {}, next); // frees the store's thread for other writes
   }
 
@@ -100,12 +102,8 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
     return target == null || next == null || removed == null
         ? CompletableFuture.completedStage(null)
         : target
-            .remove(String.valueOf(key), frame(removed.getValue()))
+            .remove(String.valueOf(key), StorageFormat.frame(removed.getValue()))
             .thenApplyAsync(done -> true, next);
-  }
-
-  public static byte[] frame(Object value) {
-    return value instanceof WrappedByteArray wrapped ? wrapped.getBytes() : (byte[]) value;
   }
 
   @Override

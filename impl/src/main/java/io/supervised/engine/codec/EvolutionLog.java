@@ -144,13 +144,6 @@ public interface EvolutionLog extends BasicLogger {
   @Message(id = 7305, value = "%s cannot be a value adapter, because %s")
   String invalidAdapter(String adapter, String reason);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 7307,
-      value =
-          "The built-in adapter for %s does not support this version of the library (%s). Upgrade the library, or add a ValueAdapter bean")
-  void unsupportedLibrary(String type, String reason);
-
   @Message(
       id = 370,
       value =

@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Scheduler;
+import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

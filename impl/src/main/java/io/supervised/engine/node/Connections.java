@@ -26,6 +26,7 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.Configuration;
 import java.io.IOException;
 import java.util.List;

@@ -32,6 +32,7 @@ import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
 import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumRegained;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
 import java.time.Duration;

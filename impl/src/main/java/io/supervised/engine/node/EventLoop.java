@@ -10,6 +10,7 @@ import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
 import io.supervised.engine.core.Time;
+import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

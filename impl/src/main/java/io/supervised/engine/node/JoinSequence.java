@@ -11,6 +11,7 @@ import io.supervised.engine.core.AwaitedNodes;
 import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.Configuration;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     try {
       List<Member> others = otherMembers(loop.state());
       proof.afterJoin(configuration.cluster().startTimeout(), others);
-      if (!StoreComparison.usesDatabase(loop.state().self())) {
+      if (!StoreKindCheck.usesDatabase(loop.state().self())) {
         proof.requireNoSoleCopy(
             others.stream().filter(RegistryStartup::archives).toList());
       }

@@ -6,6 +6,7 @@ import io.supervised.engine.core.Input.End;
 import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.OperationLog;

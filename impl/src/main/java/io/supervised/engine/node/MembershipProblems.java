@@ -7,6 +7,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.node.event.DepartureKind;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,7 +16,9 @@ import io.supervised.engine.core.Input.Tick;
 import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.Lifecycle.Stage;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.ReplicaManager;
@@ -222,7 +224,10 @@ public final class Node {
 
   /** Waits for the placement and the routing table, so that they are known before the first query. */
   private void awaitPlacement() {
-    parts.registry.entry(RegistryKey.GROUPS).ifPresent(this::updatePlacementGroups);
+    parts
+        .registry
+        .read(RegistryKey.GROUPS, Consistency.AVAILABLE)
+        .ifPresent(this::updatePlacementGroups);
     try {
       parts.loop.await(
           state -> parts.placement.isNewest(state.placement()) && state.routes().isPublished(),

@@ -7,6 +7,7 @@ import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.RegistryKey;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -54,7 +55,7 @@ public record NodeDeliveryProbe(Node node) {
     NodeDeliveries deliveries = node.parts.host.deliveries();
     long now = deliveries.clock().millis();
     Map<String, ChildEntry> children = new HashMap<>();
-    node.parts.registry.forEach(children::put);
+    node.parts.registry.listings().forEach(children::put);
     children.values().removeIf(entry -> !canDeliver(entry));
     Set<String> due = new TreeSet<>();
     Map<String, ByteBuffer> ledgers = new HashMap<>();
@@ -62,7 +63,7 @@ public record NodeDeliveryProbe(Node node) {
     children.forEach((key, entry) -> {
       Snapshot record = node.parts
           .registry
-          .stateEntry(key)
+          .readState(key, Consistency.ACKNOWLEDGED)
           .map(state -> state.stateOf(entry.desired().startId()))
           .orElse(Snapshot.NONE);
       byte[] ledger = LedgerSection.of(record);

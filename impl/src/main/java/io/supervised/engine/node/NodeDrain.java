@@ -5,6 +5,7 @@ import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.Input.Drain;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.OperationLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

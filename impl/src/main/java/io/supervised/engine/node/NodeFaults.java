@@ -44,6 +44,6 @@ public final class NodeFaults {
   }
 
   public static long passivatedInGrid(Node node) {
-    return node.parts.registry.forEachResident((key, entry) -> {});
+    return node.parts.registry.listings().forEachResident((key, entry) -> {});
   }
 }

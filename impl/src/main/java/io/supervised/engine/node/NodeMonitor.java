@@ -81,7 +81,7 @@ public final class NodeMonitor {
   }
 
   private void watchDatabases() {
-    StoreComparison stores = new StoreComparison();
+    StoreKindCheck stores = new StoreKindCheck();
     DatabaseProof proof = parts.connections.proof();
     MissingKeys keys = new MissingKeys(ProtocolSetup.databases(parts.configuration));
     parts.lifecycle.reportsOne(keys::problem);

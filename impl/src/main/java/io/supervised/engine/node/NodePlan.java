@@ -13,7 +13,7 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.segment.Registrar;
-import io.supervised.engine.segment.placement.ClusterRollout;
+import io.supervised.engine.segment.command.ClusterRollout;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import java.lang.reflect.Type;
 import java.util.ArrayList;

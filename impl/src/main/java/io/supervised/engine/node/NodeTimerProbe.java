@@ -27,7 +27,7 @@ public record NodeTimerProbe(Node node) {
     Map<String, Duration> waits = new HashMap<>();
     new TimerControl(node.parts.host).collectWaits(waits);
     Instant now = node.parts.host.timerClock().instant();
-    node.parts.registry.forEach((key, entry) -> {
+    node.parts.registry.listings().forEach((key, entry) -> {
       if (NodeDeliveryProbe.canDeliver(entry)) { // the child may be passivated, or about to start
         String child = RegistryKey.name(key);
         node.parts

@@ -42,6 +42,7 @@ import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.BeanComparison;
 import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.command.ClusterRollout;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
@@ -63,7 +64,6 @@ import io.supervised.engine.segment.hosting.SegmentPlan;
 import io.supervised.engine.segment.hosting.SegmentThreads;
 import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
-import io.supervised.engine.segment.placement.ClusterRollout;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
@@ -209,7 +209,10 @@ public final class NodeWiring {
         events,
         callbacks);
     this.partitionSnapshot = new PartitionSnapshot(
-        registry::states, !configuration.cluster().distributed(), discarded::watch, callbacks);
+        registry.listings()::states,
+        !configuration.cluster().distributed(),
+        discarded::watch,
+        callbacks);
     registerRegistry();
 
     // segments
@@ -370,8 +373,8 @@ public final class NodeWiring {
 
   private MemoryGuard memoryGuard() {
     int limit = configuration.supervision().memoryLimit();
-    MemoryGuard memory =
-        new MemoryGuard(name, limit, this::canEvict, registry::localBytes, System::nanoTime);
+    MemoryGuard memory = new MemoryGuard(
+        name, limit, this::canEvict, registry.listings()::localBytes, System::nanoTime);
     segments.setMemoryGuard(memory);
     if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
       lifecycle.onJoin(() -> {

@@ -103,7 +103,7 @@ final class ProtocolSetup {
       labels.add(OBSERVER_LABEL);
     }
     Optional<Store> store = plan.configuration().cluster().store();
-    labels.add(StoreComparison.label(store));
+    labels.add(StoreKindCheck.label(store));
     if (store.filter(used -> used.isShared() && used.policy().refuses()).isPresent()) {
       labels.add(SegmentMaintenance.ARCHIVE_LABEL);
     }

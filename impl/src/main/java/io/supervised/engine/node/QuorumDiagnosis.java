@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

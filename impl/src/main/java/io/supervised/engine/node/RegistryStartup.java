@@ -8,15 +8,15 @@ import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.node.query.TableScan;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.recovery.RejoinGuard;
+import io.supervised.engine.node.recovery.RestartMarks;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.node.recovery.TableReload;
 import io.supervised.engine.registry.ReplicaGuard;
-import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.replica.DirectWrites;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.registry.store.Store;
@@ -43,7 +43,7 @@ final class RegistryStartup {
   private final ClusterEvents events;
   private final StartProgress progress;
   private Optional<RestartMarks> marks = Optional.empty();
-  private volatile @Nullable ReplicatedMap map;
+  private volatile @Nullable ImportTarget map;
 
   RegistryStartup(NodeWiring parts, ClusterEvents events, StartProgress progress) {
     this.progress = progress;
@@ -105,7 +105,7 @@ final class RegistryStartup {
 
   private void restore(Store store) throws InterruptedException {
     Cluster cluster = parts.connections.cluster();
-    store.indexValuesOf(TableScan.types(parts));
+    store.indexValuesOf(IndexedTypes.of(parts));
     progress.begin("loading its store, and has read %d entries", store::progress);
     Restored restored = new StoreRecovery(
             store,
@@ -117,14 +117,14 @@ final class RegistryStartup {
             cluster::size,
             cluster.replicas().map(ReplicaManager::journal))
         .restore(() -> {
-          ReplicatedMap data = start();
+          ImportTarget data = start();
           progress.begin(
               "importing its stored entries into the registry, and holds %d entries",
               cluster::localEntries);
           return data;
         });
     store.migrateWhile(() -> parts.loop.state().leads()
-        && parts.loop.state().members().stream().allMatch(StoreComparison::usesDatabase));
+        && parts.loop.state().members().stream().allMatch(StoreKindCheck::usesDatabase));
     parts.discarded.report(restored.discarded());
     marks = restored.marks();
     if (restored.lastRound() > 0) {
@@ -146,12 +146,12 @@ final class RegistryStartup {
     }
   }
 
-  private ReplicatedMap start() {
+  private ImportTarget start() {
     Cluster cluster = parts.connections.cluster();
     progress.begin(
         "receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
-      ReplicatedMap data = cluster.startData(
+      ImportTarget data = cluster.startData(
           events,
           new DirectWrites.Members(parts.formats, this::withoutObservers),
           parts.lifecycle.timer,

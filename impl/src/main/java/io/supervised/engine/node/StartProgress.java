@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -5,7 +5,9 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.Consistency;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -62,12 +64,12 @@ final class StrandedMessages {
 
   private NavigableMap<String, Outbox> scan(State now) {
     NavigableMap<String, Outbox> found = new TreeMap<>();
-    parts.registry.forEachResident((child, entry) -> {
+    parts.registry.listings().forEachResident((child, entry) -> {
       String node = parts.names.nodeIn(child);
       if (node != null && entry.shouldRun() && now.memberNamed(node).isEmpty()) {
         parts
             .registry
-            .stateEntry(child)
+            .readState(child, Consistency.ACKNOWLEDGED)
             .map(state ->
                 PendingWork.of(state.stateOf(entry.desired().startId())).messages())
             .filter(messages -> messages > 0)

@@ -7,6 +7,7 @@ import io.supervised.engine.core.Input.Received;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.supervised.engine.registry;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.registry.log.RegistryLog;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

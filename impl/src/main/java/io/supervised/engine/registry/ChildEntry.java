@@ -164,4 +164,9 @@ public record ChildEntry(
   public int parked() {
     return work().parked();
   }
+
+  /** The state that this entry holds, if it is stored under the key of a state. */
+  public Optional<DesiredState.SavedState> savedState() {
+    return desired instanceof DesiredState.SavedState saved ? Optional.of(saved) : Optional.empty();
+  }
 }

@@ -1,10 +1,29 @@
 package io.supervised.engine.registry;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Follows a name from the segment that it hashes to, to its current segment. */
-record ChildLocator(ChildRegistry registry, String child) {
+public record ChildLocator(ChildRegistry registry, String child) {
+
+  /** The entry of the name, with {@link Consistency#AVAILABLE}. */
+  public Optional<ChildEntry> entry() {
+    return locate()
+        .map(Location::entry)
+        .orElseGet(() -> Optional.ofNullable(registry.rows(List.of(child)).get(child))
+            .flatMap(row -> EntryCodec.read(child, row)));
+  }
+
+  /** The entry with {@link Consistency#CACHED}, for a caller that has no use for a passivated child. */
+  public Optional<ChildEntry> cachedEntry() {
+    return locate().flatMap(Location::entry);
+  }
+
+  /** The segment in which the name was placed; empty if it never was. */
+  public OptionalInt segment() {
+    return locate().map(Location::segment).orElse(OptionalInt.empty());
+  }
 
   /**
    * The location of a name.
@@ -12,11 +31,11 @@ record ChildLocator(ChildRegistry registry, String child) {
    * @param segment empty for the segment that the name hashes to
    * @param entry empty if that segment has no entry for the name yet
    */
-  record Location(OptionalInt segment, Optional<ChildEntry> entry) {}
+  private record Location(OptionalInt segment, Optional<ChildEntry> entry) {}
 
   /** Returns the location; empty if the name has no entry. */
-  Optional<Location> locate() {
-    return registry.gridEntry(child).map(entry -> from(OptionalInt.empty(), entry));
+  private Optional<Location> locate() {
+    return registry.read(child, Consistency.CACHED).map(entry -> from(OptionalInt.empty(), entry));
   }
 
   private Location from(OptionalInt segment, ChildEntry entry) {
@@ -37,6 +56,6 @@ record ChildLocator(ChildRegistry registry, String child) {
   }
 
   private Optional<ChildEntry> in(int segment) {
-    return registry.gridEntry(RegistryKey.placed(segment, child));
+    return registry.read(RegistryKey.placed(segment, child), Consistency.CACHED);
   }
 }

@@ -351,12 +351,12 @@ public final class EntryCodec {
     return new ChildInfo(name, bean, state, node, token, restarts, since).because(reason);
   }
 
-  static void write(Version version, WireOutput out) {
+  public static void write(Version version, WireOutput out) {
     write(version.grant(), out);
     out.writeLong(version.sequence());
   }
 
-  static Version version(WireInput in) throws IOException {
+  public static Version version(WireInput in) throws IOException {
     return new Version(token(in), in.readLong());
   }
 

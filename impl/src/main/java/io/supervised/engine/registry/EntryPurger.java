@@ -1,5 +1,6 @@
 package io.supervised.engine.registry;
 
+import io.supervised.engine.registry.log.RegistryLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

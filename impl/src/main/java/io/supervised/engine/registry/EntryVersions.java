@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The versions at the start of an encoded entry. Every member compares them at every write, so that is done without decoding. */
-record EntryVersions(Version decided, Version written) {
+public record EntryVersions(Version decided, Version written) {
 
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -18,7 +18,7 @@ record EntryVersions(Version decided, Version written) {
   private static final int NUMBERS_OF_GRANT = 2;
   private static final int NUMBERS_OF_VERSION = 3;
   /** Empty if the entry is damaged or has a later format. */
-  static Optional<EntryVersions> of(byte[] entry) {
+  public static Optional<EntryVersions> of(byte[] entry) {
     try {
       WireInput in = new WireInput(entry);
       return in.readUnsignedByte() == EntryCodec.FORMAT

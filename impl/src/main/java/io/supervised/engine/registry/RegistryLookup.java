@@ -16,7 +16,7 @@ import java.util.function.ToIntFunction;
 public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeOf) {
 
   public int segmentOf(String child) {
-    return registry.segmentOf(child).orElseGet(() -> homeOf.applyAsInt(child));
+    return registry.locate(child).segment().orElseGet(() -> homeOf.applyAsInt(child));
   }
 
   public String key(int segment, String child) {
@@ -24,7 +24,9 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   }
 
   public Optional<DesiredState.SavedState> state(String child) {
-    return registry.state(key(segmentOf(child), child));
+    return registry
+        .readState(key(segmentOf(child), child), Consistency.ACKNOWLEDGED)
+        .flatMap(ChildEntry::savedState);
   }
 
   public TombstoneHorizon horizon(int segment) {
@@ -49,7 +51,8 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   /** The content of such a page; no bytes if there is none. */
   public byte[] page(int segment, String child, String page) {
     return registry
-        .state(key(segment, pageName(segment, child, page)))
+        .readState(key(segment, pageName(segment, child, page)), Consistency.ACKNOWLEDGED)
+        .flatMap(ChildEntry::savedState)
         .map(DesiredState.SavedState::state)
         .orElse(Snapshot.NONE)
         .bytes();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.log.RegistryLog;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;

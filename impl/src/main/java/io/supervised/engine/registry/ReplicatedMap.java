@@ -1,8 +1,6 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.registry.spill.LoadedEntries;
-import io.supervised.engine.registry.spill.SpillMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,16 +47,6 @@ public interface ReplicatedMap {
    * @return the keys of the entries that the members have; the outcome for the others is unknown
    */
   Set<String> writeBatch(Map<String, byte[]> entries);
-
-  /** If not, {@link #writeBatch} writes nothing. */
-  default boolean writesBatches() {
-    return true;
-  }
-
-  /** As {@link #writeBatch}, for entries that the members need not pass to their stores. */
-  default Set<String> writeStoredBatch(Map<String, byte[]> entries) {
-    return writeBatch(entries);
-  }
 
   /**
    * Asks whether the store allows an entry that the members have to be acknowledged. Returns at once; the callbacks must not block.
@@ -139,24 +127,6 @@ public interface ReplicatedMap {
     return get(key);
   }
 
-  /**
-   * Adds an entry that is not {@linkplain RegistryKey#isInternal internal} to this node's own copy, without notifying the store or the observers.
-   * Returns whether the copy has exactly this entry afterwards. A node that does not own the key adds nothing, and returns whether it
-   * reaches all owners.
-   */
-  default boolean addLocal(String key, byte[] entry) {
-    return false;
-  }
-
-  /**
-   * Moves the evictable entries that a node has loaded into its own copy, without notifying the store or the observers.
-   *
-   * @return the moved entries, by segment
-   */
-  default List<SpillMap> adoptLocal(LoadedEntries entries) {
-    return List.of();
-  }
-
   /** False if this node has a replica that lacks the key. Asks no other node. */
   default boolean mayContain(String key) {
     return getLocal(key) != null;
@@ -167,11 +137,6 @@ public interface ReplicatedMap {
     Map<String, byte[]> copy = new HashMap<>();
     forEachLocal(copy::put);
     return List.of(copy);
-  }
-
-  /** Whether a state transfer is in progress between any nodes. */
-  default boolean isTransferring() {
-    return false;
   }
 
   /** The nodes that currently hold the map. */

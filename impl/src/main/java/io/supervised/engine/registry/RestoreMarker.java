@@ -18,11 +18,14 @@ public record RestoreMarker(UUID id, Instant time, boolean complete) {
   public static final String NAME = "\u0005restore";
 
   public static Optional<RestoreMarker> in(ChildRegistry registry) {
-    return registry.state(NAME).map(kept -> {
-      ByteBuffer bytes = ByteBuffer.wrap(kept.state().bytes());
-      return new RestoreMarker(
-          kept.startId(), Instant.ofEpochMilli(bytes.getLong()), bytes.get() == 1);
-    });
+    return registry
+        .readState(NAME, Consistency.ACKNOWLEDGED)
+        .flatMap(ChildEntry::savedState)
+        .map(kept -> {
+          ByteBuffer bytes = ByteBuffer.wrap(kept.state().bytes());
+          return new RestoreMarker(
+              kept.startId(), Instant.ofEpochMilli(bytes.getLong()), bytes.get() == 1);
+        });
   }
 
   public DesiredState.SavedState asState() {

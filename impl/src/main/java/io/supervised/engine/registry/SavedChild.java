@@ -48,7 +48,7 @@ public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
     return readState().map(kept -> PendingWork.of(kept.state())).orElse(PendingWork.NONE);
   }
 
-  /** A passivated child takes its due time from the state, which may have been read later than the entry. */
+  /** Returns a copy without the state. A passivated child keeps the due time of that state, which may have been read later than the entry. */
   public SavedChild withoutState() {
     ChildEntry read = readEntry();
     return new SavedChild(

@@ -4,7 +4,8 @@
  *
  * <p>The core alone decides which children may run on which node. {@code ChildEntry} is an entry, and {@code EntryCodec} its stored form.
  * {@code ChildRegistry} reads and writes entries through the {@code ReplicatedMap}, which the area {@code cluster} implements, and reads those that
- * only a database has through the {@code EntryArchive}. {@code TombstoneHorizon} keeps purged names from returning.
+ * only a database has through the {@code EntryArchive}. Each read names its {@code Consistency}.
+ * {@code TombstoneHorizon} keeps purged names from returning.
  *
  * <p>The subpackages persist the entries in journals or a table ({@code store}, beginning with {@code Store}), move those of passivated children out of
  * the heap ({@code spill}), and track which replicas are complete and current ({@code replica}).

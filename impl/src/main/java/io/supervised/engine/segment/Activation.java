@@ -180,10 +180,14 @@ final class Activation {
   }
 
   void begin() {
+    assert phase != Phase.ACTIVE && phase != Phase.STARTING && phase != Phase.STOPPING
+        : "two activations of " + name;
     outdated = false;
     woken = cause == StartCause.WAKE;
     record.group().onStart();
     Token next = nextToken();
+    assert token == null || next.compareTo(token) > 0
+        : "the token of " + name + " does not increase";
     starts++;
     record.moveHistory(record.moveHistory().used(next));
     token = next;

@@ -180,7 +180,7 @@ final class ChildController {
     fresh = false;
     record.wake(identity.spec());
     decision.passivate(identity.startId(), activation.work());
-    return replyWhenReplicated(Reply.of(Kind.DONE), true);
+    return replyWhenReplicatedAndStopped(Reply.of(Kind.DONE));
   }
 
   private CompletionStage<Reply> run(UUID operation, StoredSpec spec, Reply reply) {
@@ -190,7 +190,7 @@ final class ChildController {
     ChildState first = context.node().canRunHere(spec) ? ChildState.STARTING : ChildState.MOVING;
     decision.make(
         new DesiredState.Started(operation, spec), record.report(first, activation.nextToken()));
-    return replyWhenReplicated(reply, false);
+    return replyWhenReplicated(reply);
   }
 
   boolean wasStartedBy(UUID operation) {
@@ -202,7 +202,7 @@ final class ChildController {
   CompletionStage<Reply> terminate(UUID operation, boolean stopped) {
     fresh = false;
     decision.end(operation);
-    return replyWhenReplicated(Reply.of(Kind.DONE), stopped);
+    return replyWhenDone(Reply.of(Kind.DONE), stopped);
   }
 
   UUID endingBy() {
@@ -217,7 +217,7 @@ final class ChildController {
   CompletionStage<Reply> recordTermination(UUID operation) {
     record.addTermination(operation);
     decision.make(decision.desired(), entry().report());
-    return replyWhenReplicated(Reply.of(Kind.DONE), false);
+    return replyWhenReplicated(Reply.of(Kind.DONE));
   }
 
   /** As {@link io.supervised.engine.child.ActivationListener#use}. */
@@ -247,8 +247,7 @@ final class ChildController {
 
   /** Answers the repetition of a termination, which must not wait for a later child of the name to stop. */
   CompletionStage<Reply> replyWhenTerminated(boolean stopped) {
-    return replyWhenReplicated(
-        Reply.of(Kind.DONE), stopped && (!isWanted() || activation.isEnding()));
+    return replyWhenDone(Reply.of(Kind.DONE), stopped && (!isWanted() || activation.isEnding()));
   }
 
   /** Restarts the child for a user; if requested, replies only once the old instance has stopped. */
@@ -258,7 +257,7 @@ final class ChildController {
     if (known.add(operation) && !resetRestartBudget()) {
       activation.requestRestart();
     }
-    return decision.replyWhenReplicated(Reply.of(Kind.DONE), !stopped || !activation.isEnding());
+    return replyWhenDone(Reply.of(Kind.DONE), stopped && activation.isEnding());
   }
 
   /** Resets the child's restart budget; returns whether it was given up. */
@@ -276,12 +275,24 @@ final class ChildController {
   /** Records a decision about a name that does not run; replies once all members know. */
   CompletionStage<Reply> recordDecision(DesiredState desired, Reply reply) {
     decision.make(desired);
-    return replyWhenReplicated(reply, false);
+    return replyWhenReplicated(reply);
   }
 
-  /** Replies once all members know of the current decision and, if requested, the child has stopped. */
-  CompletionStage<Reply> replyWhenReplicated(Reply reply, boolean stopped) {
-    return decision.replyWhenReplicated(reply, !stopped || activation.isIdle());
+  /** Replies once all members know of the current decision. */
+  CompletionStage<Reply> replyWhenReplicated(Reply reply) {
+    return decision.replyWhenReplicated(reply);
+  }
+
+  /** Replies once all members know of the current decision, and the child has stopped. */
+  private CompletionStage<Reply> replyWhenReplicatedAndStopped(Reply reply) {
+    return activation.isIdle()
+        ? decision.replyWhenReplicated(reply)
+        : decision.replyWhenReplicatedAndStopped(reply);
+  }
+
+  /** As {@link #replyWhenReplicated}, for a caller that chooses whether it also waits for the child to stop. */
+  CompletionStage<Reply> replyWhenDone(Reply reply, boolean awaitStop) {
+    return awaitStop ? replyWhenReplicatedAndStopped(reply) : replyWhenReplicated(reply);
   }
 
   // ---- moves between segments
@@ -294,7 +305,7 @@ final class ChildController {
     decision.make(
         new DesiredState.Moved(decision.startId(), spec().constrained(constraint), to),
         last == null ? null : last.in(ChildState.MOVING));
-    return replyWhenReplicated(Reply.of(Kind.DONE), false);
+    return replyWhenReplicated(Reply.of(Kind.DONE));
   }
 
   /**
@@ -346,7 +357,7 @@ final class ChildController {
     record.adopt(incoming, spec);
     decision.make(new DesiredState.Started(started.operation(), spec), incoming.report());
     decision.report(incoming.report()); // the decision was not made here
-    return replyWhenReplicated(Reply.of(Kind.DONE), false);
+    return replyWhenReplicated(Reply.of(Kind.DONE));
   }
 
   /** Records the segment that has the child after this many moves; replies once all members know. */
@@ -354,7 +365,7 @@ final class ChildController {
     record.moveHistory(
         new MoveHistory(moves, DesiredState.NO_OPERATION, record.moveHistory().minToken()));
     decision.make(new DesiredState.Placed(segment));
-    return replyWhenReplicated(Reply.of(Kind.DONE), false);
+    return replyWhenReplicated(Reply.of(Kind.DONE));
   }
 
   // ---- outcomes of writes

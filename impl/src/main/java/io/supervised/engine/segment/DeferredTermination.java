@@ -96,7 +96,7 @@ record DeferredTermination(
     }
     CompletionStage<Reply> recorded =
         segment.decide(child, name -> name.recordTermination(operation));
-    CompletionStage<Reply> ended = controller.replyWhenReplicated(Reply.of(Kind.DONE), stopped);
+    CompletionStage<Reply> ended = controller.replyWhenDone(Reply.of(Kind.DONE), stopped);
     return recorded.thenCompose(reply -> ended
         .toCompletableFuture()
         .copy()

@@ -190,13 +190,18 @@ final class ReplicatedDecision {
     context.storage().put(name, next);
   }
 
-  /** Replies once all members know of the decision and, if required, the child has stopped. */
-  CompletionStage<Reply> replyWhenReplicated(Reply reply, boolean stopped) {
-    if (replicated && stopped) {
-      return reply.now();
-    }
+  /** Replies once all members know of the decision. */
+  CompletionStage<Reply> replyWhenReplicated(Reply reply) {
+    return replicated ? reply.now() : await(new PendingReply(reply, true));
+  }
+
+  /** Replies once all members know of the decision, and {@link #onChildStopped} has been called. */
+  CompletionStage<Reply> replyWhenReplicatedAndStopped(Reply reply) {
+    return await(new PendingReply(reply, false));
+  }
+
+  private CompletionStage<Reply> await(PendingReply pending) {
     announce();
-    PendingReply pending = new PendingReply(reply, stopped);
     pendingReplies = pendingReplies.isEmpty() ? new ArrayList<>(1) : pendingReplies;
     pendingReplies.add(pending);
     return pending.future;
@@ -204,8 +209,7 @@ final class ReplicatedDecision {
 
   /** Completes with true once all members know of the decision, or with false if this holder cannot replicate it. */
   CompletionStage<Boolean> whenReplicated() {
-    return replyWhenReplicated(Reply.of(Kind.DONE), true)
-        .thenApply(reply -> reply.kind() == Kind.DONE);
+    return replyWhenReplicated(Reply.of(Kind.DONE)).thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   /**

@@ -46,7 +46,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     return present == null || present.isWanted() || !segment.mayDecide()
         ? CompletableFuture.completedStage(false)
         : present
-            .replyWhenReplicated(Reply.of(Kind.DONE), false)
+            .replyWhenReplicated(Reply.of(Kind.DONE))
             .thenApply(reply -> reply.kind() == Kind.DONE);
   }
 

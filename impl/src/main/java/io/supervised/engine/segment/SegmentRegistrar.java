@@ -89,9 +89,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       ChildController present, StartOrder order, StoredSpec spec) {
     StoredSpec existing = present.spec();
     if (present.wasStartedBy(order.operation())) {
-      return present.replyWhenReplicated(Reply.of(Kind.DONE), false);
+      return present.replyWhenReplicated(Reply.of(Kind.DONE));
     } else if (existing.equals(spec)) {
-      return present.replyWhenReplicated(Reply.present(segment.context().node().self()), false);
+      return present.replyWhenReplicated(Reply.present(segment.context().node().self()));
     }
     return segment.context().node().difference(existing, spec).thenCompose(difference -> {
       boolean still = segment.mayDecide()
@@ -105,7 +105,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   private CompletionStage<Reply> presentOrConflict(
       ChildController present, Optional<String> difference) {
     return difference.isEmpty()
-        ? present.replyWhenReplicated(Reply.present(segment.context().node().self()), false)
+        ? present.replyWhenReplicated(Reply.present(segment.context().node().self()))
         : new Reply(Kind.CONFLICT, difference.get()).now();
   }
 
@@ -155,7 +155,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     } else if (isPassivated(child)) {
       return deferred.ofPassivated(requireNonNull(entry)).orElseGet(atOnce);
     }
-    return segment.decide(child, name -> name.replyWhenReplicated(Reply.of(Kind.ABSENT), stopped));
+    return segment.decide(child, name -> name.replyWhenDone(Reply.of(Kind.ABSENT), stopped));
   }
 
   @Override

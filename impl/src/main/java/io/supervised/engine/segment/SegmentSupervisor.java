@@ -427,7 +427,7 @@ public final class SegmentSupervisor {
 
   /** Replies once all members know of the existing decision about a name. */
   CompletionStage<Reply> replyWhenReplicated(String name, Reply reply) {
-    return decide(name, controller -> controller.replyWhenReplicated(reply, false));
+    return decide(name, controller -> controller.replyWhenReplicated(reply));
   }
 
   /** Adopts a restored entry with the {@link #nextVersion}, and replies once all members have it. */

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;

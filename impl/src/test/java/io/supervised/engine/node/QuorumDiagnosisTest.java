@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,8 +16,8 @@ public final class RegistryInspector {
   /** Returns the names for which the node has an entry or a state. */
   public static Set<String> names(Node node) {
     Set<String> names = new TreeSet<>();
-    node.parts.registry.forEach((key, entry) -> names.add(RegistryKey.name(key)));
-    node.parts.registry.states().keySet().stream()
+    node.parts.registry.listings().forEach((key, entry) -> names.add(RegistryKey.name(key)));
+    node.parts.registry.listings().states().keySet().stream()
         .filter(key -> !TombstoneHorizon.isKey(key))
         .forEach(key -> names.add(RegistryKey.name(RegistryKey.childOf(key))));
     return names;
@@ -25,7 +25,7 @@ public final class RegistryInspector {
 
   /** Whether exactly these children have left both the data grid's heap and the segments of a node that holds them all. */
   public static boolean areEvicted(Node node, List<String> children) {
-    return node.parts.registry.forEachResident((key, entry) -> {}) == children.size()
+    return node.parts.registry.listings().forEachResident((key, entry) -> {}) == children.size()
         && children.stream().allMatch(child -> isUnresolved(node, child));
   }
 

@@ -43,11 +43,12 @@ class ChildRegistryTest {
   @Test
   void entries_queued_before_open_are_written_after_it() {
     registry.put("x", active("x", 1));
-    assertThat(registry.entry("x")).isEmpty();
+    assertThat(registry.read("x", Consistency.AVAILABLE)).isEmpty();
     registry.open(map, listener);
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(registry.entry("x")).contains(active("x", 1)));
+        .untilAsserted(
+            () -> assertThat(registry.read("x", Consistency.AVAILABLE)).contains(active("x", 1)));
   }
 
   @Test
@@ -92,7 +93,7 @@ class ChildRegistryTest {
     registry.put("y", started(1, 1));
     await().atMost(SOON).until(() -> map.entries.size() == 2);
     assertThat(all()).isEmpty();
-    assertThat(registry.entry("y"))
+    assertThat(registry.read("y", Consistency.AVAILABLE))
         .hasValueSatisfying(
             entry -> assertThat(entry.desired()).isEqualTo(started(1, 1).desired()));
   }
@@ -104,11 +105,16 @@ class ChildRegistryTest {
     registry.put(RegistryKey.stateOf("x"), savedState(1, 7));
     registry.put(RegistryKey.stateOf(placed), savedState(1, 8));
     await().atMost(SOON).until(() -> map.entries.size() == 2);
-    assertThat(registry.state("x")).map(kept -> kept.state().version()).contains(7);
-    assertThat(registry.state(placed)).map(kept -> kept.state().version()).contains(8);
-    assertThat(registry.state("y")).isEmpty();
+    assertThat(registry.readState("x", Consistency.ACKNOWLEDGED).flatMap(ChildEntry::savedState))
+        .map(kept -> kept.state().version())
+        .contains(7);
+    assertThat(registry.readState(placed, Consistency.ACKNOWLEDGED).flatMap(ChildEntry::savedState))
+        .map(kept -> kept.state().version())
+        .contains(8);
+    assertThat(registry.readState("y", Consistency.ACKNOWLEDGED).flatMap(ChildEntry::savedState))
+        .isEmpty();
     List<String> found = new ArrayList<>();
-    registry.forEach((key, entry) -> found.add(key));
+    registry.listings().forEach((key, entry) -> found.add(key));
     assertThat(found).isEmpty();
   }
 
@@ -120,16 +126,23 @@ class ChildRegistryTest {
     registry.put(RegistryKey.stateOf("x"), savedState(1, 7));
     await().atMost(SOON).until(() -> listener.superseded.contains(RegistryKey.stateOf("x")));
     assertThat(listener.supersededBy).containsEntry(RegistryKey.stateOf("x"), active("x", 2));
-    assertThat(registry.state("x")).isEmpty();
+    assertThat(registry.readState("x", Consistency.ACKNOWLEDGED).flatMap(ChildEntry::savedState))
+        .isEmpty();
     registry.put(RegistryKey.stateOf("x"), savedState(2, 8));
-    await().atMost(SOON).until(() -> registry.state("x").isPresent());
+    await()
+        .atMost(SOON)
+        .until(() -> registry
+            .readState("x", Consistency.ACKNOWLEDGED)
+            .flatMap(ChildEntry::savedState)
+            .isPresent());
   }
 
   @Test
   void a_state_in_a_newer_format_is_not_treated_as_absent() {
     registry.open(map, listener);
     map.entries.put(RegistryKey.stateOf("x"), new byte[] {99, 1, 2, 3});
-    assertThatThrownBy(() -> registry.state("x"))
+    assertThatThrownBy(
+            () -> registry.readState("x", Consistency.ACKNOWLEDGED).flatMap(ChildEntry::savedState))
         .isInstanceOf(NewerStateException.class)
         .hasMessageContaining("SUPV00371");
   }
@@ -153,10 +166,11 @@ class ChildRegistryTest {
   void an_entry_in_a_newer_format_is_visible_only_to_the_holder_of_its_segment() {
     registry.open(map, listener);
     map.entries.put("x", new byte[] {99, 1, 2, 3});
-    assertThat(registry.in(1, List.of())).containsExactly(Map.entry("x", ChildEntry.unreadable()));
-    assertThat(registry.currentInGrid("x")).contains(ChildEntry.unreadable());
-    assertThat(registry.entry("x")).isEmpty();
-    assertThat(registry.of("x")).isEmpty();
+    assertThat(registry.listings().in(1, List.of()))
+        .containsExactly(Map.entry("x", ChildEntry.unreadable()));
+    assertThat(registry.read("x", Consistency.IN_SYNC)).contains(ChildEntry.unreadable());
+    assertThat(registry.read("x", Consistency.AVAILABLE)).isEmpty();
+    assertThat(registry.locate("x").entry()).isEmpty();
   }
 
   @Test
@@ -184,7 +198,8 @@ class ChildRegistryTest {
     registry.put("x", active("x", 1));
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(registry.entry("x")).contains(active("x", 1)));
+        .untilAsserted(
+            () -> assertThat(registry.read("x", Consistency.AVAILABLE)).contains(active("x", 1)));
     assertThat(map.failures).hasValue(0);
   }
 
@@ -195,8 +210,10 @@ class ChildRegistryTest {
     registry.put("x", afterMoves(1, placed(1, 70))); // the later move is not recorded here yet
     registry.put(RegistryKey.placed(70, "x"), afterMoves(2, placed(2, 80)));
     registry.put(RegistryKey.placed(80, "x"), last);
-    await().atMost(SOON).untilAsserted(() -> assertThat(registry.of("x")).contains(last));
-    assertThat(registry.segmentOf("x")).hasValue(80);
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(registry.locate("x").entry()).contains(last));
+    assertThat(registry.locate("x").segment()).hasValue(80);
   }
 
   @Test
@@ -207,10 +224,12 @@ class ChildRegistryTest {
     registry.put(
         RegistryKey.placed(70, "x"), afterMoves(1, placed(1, 80))); // from an earlier placement
     await().atMost(SOON).until(() -> map.entries.size() == 2);
-    assertThat(registry.of("x")).contains(leaving);
-    assertThat(registry.segmentOf("x")).isEmpty();
+    assertThat(registry.locate("x").entry()).contains(leaving);
+    assertThat(registry.locate("x").segment()).isEmpty();
     registry.put(RegistryKey.placed(70, "x"), afterMoves(2, started(2, 1)));
-    await().atMost(SOON).untilAsserted(() -> assertThat(registry.segmentOf("x")).hasValue(70));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(registry.locate("x").segment()).hasValue(70));
   }
 
   @Test
@@ -219,10 +238,11 @@ class ChildRegistryTest {
     registry.put("x", active("x", 2));
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(registry.entry("x")).contains(active("x", 2)));
+        .untilAsserted(
+            () -> assertThat(registry.read("x", Consistency.AVAILABLE)).contains(active("x", 2)));
     registry.put("x", restarting("x", 1));
     await().atMost(SOON).until(() -> listener.superseded.contains("x"));
-    assertThat(registry.entry("x")).contains(active("x", 2));
+    assertThat(registry.read("x", Consistency.AVAILABLE)).contains(active("x", 2));
   }
 
   @Test
@@ -232,7 +252,7 @@ class ChildRegistryTest {
     await().atMost(SOON).until(() -> map.entries.containsKey("x"));
     registry.put("x", rewritten(started(1, 5), 4));
     await().atMost(SOON).until(() -> listener.superseded.contains("x"));
-    assertThat(registry.entry("x")).contains(ended(2, 7));
+    assertThat(registry.read("x", Consistency.AVAILABLE)).contains(ended(2, 7));
   }
 
   @Test
@@ -282,7 +302,7 @@ class ChildRegistryTest {
     assertThat(map.entries).containsKeys("x-1", "next-x-19").doesNotContainKey("x-0");
     map.batchGate.countDown();
     await().atMost(SOON).until(() -> map.entries.containsKey("x-0"));
-    assertThat(registry.entry("x-1")).contains(active("x-1", 2));
+    assertThat(registry.read("x-1", Consistency.AVAILABLE)).contains(active("x-1", 2));
   }
 
   @Test
@@ -294,7 +314,7 @@ class ChildRegistryTest {
     registry.open(map, listener);
     await().atMost(SOON).until(() -> listener.written.size() == 19);
     await().atMost(SOON).until(() -> listener.superseded.contains("x-3"));
-    assertThat(registry.entry("x-3")).contains(active("x-3", 2));
+    assertThat(registry.read("x-3", Consistency.AVAILABLE)).contains(active("x-3", 2));
   }
 
   @Test
@@ -304,7 +324,8 @@ class ChildRegistryTest {
     registry.put("x", active("x", 3));
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(registry.entry("x")).contains(active("x", 3)));
+        .untilAsserted(
+            () -> assertThat(registry.read("x", Consistency.AVAILABLE)).contains(active("x", 3)));
   }
 
   @Test
@@ -335,9 +356,12 @@ class ChildRegistryTest {
     registry.open(map, listener);
     registry.put("x", active("x", 2));
     registry.put("y", active("y", 1));
-    await().atMost(SOON).untilAsserted(() -> assertThat(registry.entry("y")).isPresent());
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(registry.read("y", Consistency.AVAILABLE)).isPresent());
     assertThat(map.entries.get("x")).isEqualTo(frame);
-    assertThat(registry.entry("x")).isEmpty();
+    assertThat(registry.read("x", Consistency.AVAILABLE)).isEmpty();
     assertThat(all()).extracting(ChildInfo::name).containsExactly("y");
   }
 
@@ -347,7 +371,7 @@ class ChildRegistryTest {
     frame[TestFrames.DESIRED_STATE_OFFSET] = 99;
     map.entries.put("x", frame);
     registry.open(map, listener);
-    assertThat(registry.entry("x")).isEmpty();
+    assertThat(registry.read("x", Consistency.AVAILABLE)).isEmpty();
     assertThat(all()).isEmpty();
   }
 
@@ -392,7 +416,7 @@ class ChildRegistryTest {
 
   private List<ChildInfo> all() {
     List<ChildInfo> all = new ArrayList<>();
-    registry.forEach((key, entry) -> entry.child().ifPresent(all::add));
+    registry.listings().forEach((key, entry) -> entry.child().ifPresent(all::add));
     return all;
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A single-node map with injectable faults. */
-final class InMemoryReplicatedMap implements ReplicatedMap {
+public final class InMemoryReplicatedMap implements ReplicatedMap {
   final Map<String, byte[]> entries = new ConcurrentHashMap<>();
   final Map<String, byte[]> outdated = new ConcurrentHashMap<>();
   final List<Integer> batchSizes = new CopyOnWriteArrayList<>();

@@ -36,7 +36,7 @@ class TombstoneHorizonTest {
     assertThat(registry.horizon(name -> name)).isEqualTo(TombstoneHorizon.NONE);
     registry.put(RegistryKey.stateOf(TombstoneHorizon.NAME), horizon.entry(written(3, 1)));
     await().atMost(SOON).until(() -> registry.horizon(name -> name).equals(horizon));
-    assertThat(registry.in(0, List.of())).isEmpty();
+    assertThat(registry.listings().in(0, List.of())).isEmpty();
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.supervised.tck.faults.large;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.supervised.engine.registry.store.FailurePolicy;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.tck.faults.CommandLine;
 import io.supervised.tck.faults.ExitCode;
 import io.supervised.tck.faults.Folders;

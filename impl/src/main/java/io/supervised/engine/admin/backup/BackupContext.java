@@ -59,7 +59,7 @@ public record BackupContext(
 
   /** The names that hash to a segment of the data grid, wherever their children were placed. */
   List<String> namesIn(int segment) {
-    return registry.currentIn(segment).keySet().stream()
+    return registry.listings().currentIn(segment).keySet().stream()
         .filter(key -> RegistryKey.segment(key).isEmpty() && !key.equals(RegistryKey.GROUPS))
         .toList();
   }

@@ -89,8 +89,8 @@ final class ChildExporter {
   }
 
   private Optional<ChildEntry> read(String key, String name, TombstoneHorizon horizon) {
-    Optional<ChildEntry> entry =
-        Optional.ofNullable(lookup.registry().current(List.of(key), horizon).get(key));
+    Optional<ChildEntry> entry = Optional.ofNullable(
+        lookup.registry().forHolder().current(List.of(key), horizon).get(key));
     if (entry.filter(ChildEntry::isUnreadable).isPresent()) {
       throw BackupLog.LOG.unreadableEntry(name);
     }

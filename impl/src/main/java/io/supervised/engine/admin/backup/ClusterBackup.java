@@ -2,8 +2,8 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.registry.BackupMarker;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SavedChild;
@@ -98,7 +98,10 @@ public final class ClusterBackup {
   }
 
   private List<String> constraints() {
-    return node.registry().entry(RegistryKey.GROUPS).map(ChildEntry::desired).orElse(null)
+    return node.registry()
+                .read(RegistryKey.GROUPS, Consistency.AVAILABLE)
+                .map(ChildEntry::desired)
+                .orElse(null)
             instanceof DesiredState.Groups groups
         ? groups.constraints()
         : List.of();

@@ -113,7 +113,7 @@ final class RestoreRun {
     String name = child.name();
     int from = node.lookup().segmentOf(name);
     int to = segments.destination(child);
-    Optional<ChildEntry> known = node.registry().of(name);
+    Optional<ChildEntry> known = node.registry().locate(name).entry();
     if (known.filter(entry -> mustStay(name, entry)).isPresent()) {
       conflict(name);
       return;

@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

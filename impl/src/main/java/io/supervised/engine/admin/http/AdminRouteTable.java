@@ -2,7 +2,7 @@ package io.supervised.engine.admin.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ public final class AdminRouteTable {
    *
    * @param logged the query parameters that the audit log shows
    */
-  public void get(String path, Permission permission, Route route, String... logged) {
+  public void get(String path, Permission permission, HttpRoute route, String... logged) {
     entries.add(new Entry("GET", segments(path), Set.of(logged), permission, route));
   }
 
@@ -52,7 +52,7 @@ public final class AdminRouteTable {
    *
    * @param query the query parameters that the route understands; a request with any other is refused
    */
-  public void post(String path, Route route, String... query) {
+  public void post(String path, HttpRoute route, String... query) {
     entries.add(new Entry("POST", segments(path), Set.of(query), Permission.TOKEN, route));
   }
 
@@ -73,7 +73,11 @@ public final class AdminRouteTable {
   }
 
   record Entry(
-      String method, List<String> pattern, Set<String> query, Permission permission, Route route) {
+      String method,
+      List<String> pattern,
+      Set<String> query,
+      Permission permission,
+      HttpRoute route) {
 
     private boolean matches(List<String> path) {
       return path.size() == pattern.size()

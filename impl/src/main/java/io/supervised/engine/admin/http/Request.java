@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.http;
 
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.QuorumLostException;
 import io.supervised.WrongTypeException;
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.NodeSurvey;
 import io.supervised.engine.operator.DeliveryList;

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.MailboxTask;

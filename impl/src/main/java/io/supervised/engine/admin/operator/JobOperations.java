@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;

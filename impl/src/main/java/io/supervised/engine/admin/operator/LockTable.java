@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -56,7 +56,7 @@ public record LockTable(
   /** Returns the held locks, sorted by name. Reads the state of every lock, because a held one may be passivated. */
   public List<HeldLock> held() {
     Map<String, HeldLock> held = new TreeMap<>();
-    lookup.registry().forEach(List.of(BEAN), (key, entry) -> {
+    lookup.registry().listings().forEach(List.of(BEAN), (key, entry) -> {
       if (key.startsWith(PREFIX)) {
         find(key.substring(PREFIX.length())).ifPresent(lock -> held.put(lock.name(), lock));
       }

@@ -3,7 +3,7 @@ package io.supervised.engine.admin.operator;
 import io.supervised.NoSuchChildException;
 import io.supervised.SupervisedException;
 import io.supervised.WrongTypeException;
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.operator.ParkedChildren;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.supervised.engine.admin.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.StateOperations;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.registry.store.Store;
 import java.util.Optional;

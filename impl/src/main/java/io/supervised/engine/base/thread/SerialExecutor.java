@@ -5,14 +5,13 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Runs tasks one at a time, in the order of their submission; each sees the effects of the earlier ones. Thread-safe. */
 public final class SerialExecutor {
 
   private final ExecutorService thread;
-  private final Lock running = new ReentrantLock();
+  private final ReentrantLock running = new ReentrantLock();
   private final AtomicInteger unfinished = new AtomicInteger();
   private final Set<Runnable> flushes = new HashSet<>();
 
@@ -60,6 +59,11 @@ public final class SerialExecutor {
    */
   public void dispatch(Runnable task) {
     Batch.run(() -> runOrQueue(task));
+  }
+
+  /** Whether the caller is within one of the tasks. */
+  public boolean isCurrent() {
+    return running.isHeldByCurrentThread();
   }
 
   private void runOrQueue(Runnable task) {

@@ -2,6 +2,7 @@ package io.supervised.engine.child.bean;
 
 import io.supervised.FormerNames;
 import io.supervised.Supervised;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.FormerClassNames;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ public final class BeanNames {
   }
 
   private static String annotated(Class<?> type) {
-    return EntityType.definition(type).map(Supervised::name).orElse("");
+    return BeanAnnotations.definition(type).map(Supervised::name).orElse("");
   }
 
   /** Beans by each of their names. */

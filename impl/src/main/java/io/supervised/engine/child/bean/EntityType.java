@@ -1,17 +1,11 @@
 package io.supervised.engine.child.bean;
 
 import io.supervised.Entities;
-import io.supervised.Supervised;
-import io.supervised.SupervisedEntity;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Proxy;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A type of entities, which maps their ids to child names of the form {@code type/id}. These names are a stored format.
@@ -33,7 +27,7 @@ public record EntityType(String name) {
 
   /** The entity type that a class declares, if any. */
   public static Optional<EntityType> of(Class<?> type) {
-    return annotation(type)
+    return BeanAnnotations.entity(type)
         .map(entity ->
             new EntityType(BeanNames.identity(type, BeanNames.declared(type, entity.name()))));
   }
@@ -44,42 +38,6 @@ public record EntityType(String name) {
         beans.stream().filter(bean -> type.isAssignableFrom(bean.type())).toList();
     return of(type)
         .or(() -> candidates.size() == 1 ? candidates.get(0).entity() : Optional.empty());
-  }
-
-  /** The annotation of a class or of one of its stereotypes. */
-  public static Optional<SupervisedEntity> annotation(Class<?> type) {
-    return Optional.ofNullable(find(type, new HashSet<>()));
-  }
-
-  private static @Nullable SupervisedEntity find(Class<?> type, Set<Class<?>> seen) {
-    SupervisedEntity found = type.getAnnotation(SupervisedEntity.class);
-    for (Annotation each : type.getAnnotations()) {
-      if (found == null && seen.add(each.annotationType())) {
-        found = find(each.annotationType(), seen);
-      }
-    }
-    return found;
-  }
-
-  /** The {@code @Supervised} annotation of a class, or the one that its entity annotation stands for, which never expires active children. */
-  public static Optional<Supervised> definition(Class<?> type) {
-    return annotation(type)
-        .map(EntityType::definition)
-        .or(() -> Optional.ofNullable(type.getAnnotation(Supervised.class)));
-  }
-
-  private static Supervised definition(SupervisedEntity entity) {
-    Supervised defaults = SupervisedEntity.class.getAnnotation(Supervised.class);
-    return (Supervised) Proxy.newProxyInstance(
-        Supervised.class.getClassLoader(),
-        new Class<?>[] {Supervised.class},
-        (proxy, member, arguments) -> switch (member.getName()) {
-          case "name" -> entity.name();
-          case "passivateAfter" -> entity.passivateAfter();
-          case "maxActive" -> entity.maxActive();
-          case "stateVersion" -> entity.stateVersion();
-          default -> member.invoke(defaults, arguments);
-        });
   }
 
   /** Whether a new child of a bean may have a name: an entity has a name of its type, and no other child has such a name. */

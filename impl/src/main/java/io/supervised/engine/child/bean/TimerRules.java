@@ -4,7 +4,7 @@ import io.supervised.Cron;
 import io.supervised.Every;
 import io.supervised.engine.base.stub.AnnotatedMethods;
 import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.child.ChildLog;
+import io.supervised.engine.child.log.ChildLog;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;

@@ -2,7 +2,7 @@ package io.supervised.engine.child.commit;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.child.ChildLog;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
 import java.lang.reflect.Method;

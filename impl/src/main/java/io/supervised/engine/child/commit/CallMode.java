@@ -5,8 +5,8 @@ import io.supervised.Concurrent;
 import io.supervised.Creates;
 import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
-import io.supervised.engine.child.bean.EntityType;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public record CallMode(
   private static boolean isAtomic(@Nullable Class<?> type) {
     return type != null
         && (type.isAnnotationPresent(Atomic.class)
-            || EntityType.annotation(type).isPresent()
+            || BeanAnnotations.entity(type).isPresent()
             || isAtomic(type.getSuperclass()));
   }
 

@@ -1,6 +1,6 @@
 package io.supervised.engine.child.commit;
 
-import io.supervised.engine.child.ChildLog;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.TransactionalWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;

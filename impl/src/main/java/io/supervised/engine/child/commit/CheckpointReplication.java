@@ -1,7 +1,7 @@
 package io.supervised.engine.child.commit;
 
-import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;

@@ -1,9 +1,9 @@
 package io.supervised.engine.child.commit;
 
 import io.supervised.Creates;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
-import io.supervised.engine.child.bean.EntityType;
 import java.lang.reflect.Method;
 import java.util.List;
 
@@ -33,7 +33,7 @@ public final class CreatingMethods {
   public static List<String> definitionErrors(Class<?> bean) {
     if (!existIn(bean)) {
       return List.of();
-    } else if (EntityType.annotation(bean).isEmpty()) {
+    } else if (BeanAnnotations.entity(bean).isEmpty()) {
       return List.of("it has a @Creates method: make it a @SupervisedEntity, or remove @Creates");
     }
     List<CallMode> creating = MethodTable.of(bean).all().values().stream()

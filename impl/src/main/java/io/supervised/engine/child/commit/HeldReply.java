@@ -1,7 +1,7 @@
 package io.supervised.engine.child.commit;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.child.ChildLog;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.util.Set;
 import java.util.UUID;

@@ -3,8 +3,8 @@ package io.supervised.engine.child.commit;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.InstanceState;
 import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.StateRules;

@@ -1,7 +1,7 @@
 package io.supervised.engine.child.executor;
 
-import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.executor.ThreadKind.ThreadMaker;
+import io.supervised.engine.child.log.ChildLog;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;

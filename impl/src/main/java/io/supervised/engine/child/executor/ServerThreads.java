@@ -1,6 +1,6 @@
 package io.supervised.engine.child.executor;
 
-import io.supervised.engine.child.ChildLog;
+import io.supervised.engine.child.log.ChildLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

@@ -3,7 +3,7 @@ package io.supervised.engine.child.state;
 import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.Secret;
-import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
@@ -82,7 +82,7 @@ public final class IndexedFields {
 
   private static @Nullable String objection(Class<?> bean, Field field) {
     DeclaredType type = DeclaredType.of(bean).typeOf(field);
-    if (EntityType.of(bean).isEmpty()) {
+    if (BeanAnnotations.entity(bean).isEmpty()) {
       return "cannot be queried, because the class is no @SupervisedEntity; remove @Indexed";
     } else if (!field.isAnnotationPresent(Keep.class)) {
       return "is not part of the state; add @Keep";

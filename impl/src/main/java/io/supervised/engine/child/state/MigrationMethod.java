@@ -2,7 +2,7 @@ package io.supervised.engine.child.state;
 
 import io.supervised.Migration;
 import io.supervised.Supervised;
-import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.mapping.PlainTree;
@@ -35,7 +35,7 @@ record MigrationMethod(Method method) {
   /** Definition errors, one sentence each. */
   static List<String> definitionErrors(Class<?> bean, boolean hasState) {
     List<Method> methods = annotated(bean);
-    Supervised supervised = EntityType.definition(bean).orElse(null);
+    Supervised supervised = BeanAnnotations.definition(bean).orElse(null);
     if (methods.isEmpty()) {
       return List.of();
     } else if (methods.size() > 1) {

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.cluster.log.ClusterLog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;

@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.cluster.QuietCloser;
 import io.supervised.engine.cluster.patch.ConnectionThreadFactory;
 import io.supervised.engine.cluster.patch.FixedStack;
 import io.supervised.engine.cluster.patch.GridMembership;

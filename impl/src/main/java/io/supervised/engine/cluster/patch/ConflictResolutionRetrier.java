@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.ClusterLog;
-import io.supervised.engine.cluster.NewestWinsMergePolicy;
+import io.supervised.engine.cluster.log.ClusterLog;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.infinispan.AdvancedCache;
 import org.infinispan.conflict.impl.InternalConflictManager;
 import org.infinispan.factories.ComponentRegistry;
@@ -39,10 +39,15 @@ public final class ConflictResolutionRetrier {
     this.topologies = topologies;
   }
 
+  /** The merge policy of the cache. */
+  public interface ConflictSource {
+    /** From now on, passes the key of each conflict to this listener instead of the previous one. */
+    void onConflict(Consumer<Object> listener);
+  }
+
   /** Applies to the resolutions of a running cache from now on. */
-  @SuppressWarnings("unchecked")
-  public // the declared parameters
-  void attach(AdvancedCache<?, ?> cache) {
+  @SuppressWarnings("unchecked") // the declared parameters
+  public void attach(AdvancedCache<?, ?> cache) {
     InternalConflictManager<?, ?> conflicts =
         ComponentRegistry.componentOf(cache, InternalConflictManager.class);
     Object retrying = InterceptedMethod.RESOLVE_CONFLICTS.intercept(
@@ -111,8 +116,8 @@ public final class ConflictResolutionRetrier {
       }
     }
 
-    private NewestWinsMergePolicy policy() {
-      return (NewestWinsMergePolicy)
+    private ConflictSource policy() {
+      return (ConflictSource)
           cache.getCacheConfiguration().clustering().partitionHandling().mergePolicy();
     }
 

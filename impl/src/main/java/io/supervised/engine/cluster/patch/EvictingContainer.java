@@ -1,8 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.WriteThroughStore;
-import io.supervised.engine.registry.spill.HeapEvictor;
 import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.spill.Spiller;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +20,7 @@ import org.infinispan.factories.impl.BasicComponentRegistry;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.persistence.manager.PersistenceManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,7 @@ public final class EvictingContainer {
 
   /** Installs the segments. Must be called before the cache joins. */
   @SuppressWarnings("unchecked") // the declared types of these fields
-  public EvictingContainer(Cache<?, ?> cache, HeapEvictor eviction) {
+  public EvictingContainer(Cache<?, ?> cache, Spiller eviction) {
     BasicComponentRegistry components =
         ComponentRegistry.componentOf(cache, BasicComponentRegistry.class);
     container = components.getComponent(InternalDataContainer.class).wired();
@@ -57,10 +57,20 @@ public final class EvictingContainer {
     }
   }
 
+  /** The store of a cache, which installs the container before any entry arrives. */
+  public interface Installer {
+    /** Empty if the cache evicts nothing. */
+    Optional<EvictingContainer> evicting();
+  }
+
   /** Empty if the cache evicts nothing. */
   public static Optional<EvictingContainer> of(Cache<?, ?> cache) {
     return cache.getCacheConfiguration().persistence().usingStores()
-        ? WriteThroughStore.of(cache).evicting()
+        ? ComponentRegistry.componentOf(cache, PersistenceManager.class)
+            .getStores(Installer.class)
+            .iterator()
+            .next()
+            .evicting()
         : Optional.empty();
   }
 

@@ -1,10 +1,9 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.WriteThroughStore;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.spill.HeapEvictor;
 import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.spill.Spiller;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -37,10 +36,10 @@ public final class EvictingSegment extends AbstractMap<Object, InternalCacheEntr
   private static final String LIST_RESIDENT = "\u0005list-resident";
   private static final String LIST_ALL = "\u0005list-all";
 
-  private final HeapEvictor.Segment segment;
+  private final Spiller.Segment segment;
   private final SpillMap entries;
 
-  EvictingSegment(HeapEvictor.Segment segment) {
+  EvictingSegment(Spiller.Segment segment) {
     this.segment = segment;
     this.entries = segment.entries();
   }
@@ -85,7 +84,7 @@ public final class EvictingSegment extends AbstractMap<Object, InternalCacheEntr
   @Override
   public void putNoReturn(Object key, InternalCacheEntry<Object, Object> entry) {
     String name = (String) key;
-    byte[] next = WriteThroughStore.frame(entry.getValue());
+    byte[] next = StorageFormat.frame(entry.getValue());
     synchronized (entries) {
       byte[] present = RegistryKey.isInternal(name) ? null : entries.get(name);
       if (present == null || !EntryCodec.isNewer(present, next)) {

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.cluster.log.ClusterLog;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.util.logging.events.EventLogCategory;
 import org.infinispan.util.logging.events.EventLogLevel;

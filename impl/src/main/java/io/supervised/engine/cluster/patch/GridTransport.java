@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.base.problem.FallbackCounter;
-import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.core.Member;
 import java.io.DataInput;
 import java.time.Duration;

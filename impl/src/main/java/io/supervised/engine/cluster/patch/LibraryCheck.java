@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
 import io.supervised.StartupException;
-import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.cluster.log.ClusterLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ public record LibraryCheck(ClassLoader loader, String infinispan, String jgroups
         LibraryCheck.class.getClassLoader(),
         Version.getVersion(),
         org.jgroups.Version.printVersion(),
-        property(ClusterLog.class.getResource("built-with.properties"), "infinispan"));
+        property(LibraryCheck.class.getResource("built-with.properties"), "infinispan"));
   }
 
   /**

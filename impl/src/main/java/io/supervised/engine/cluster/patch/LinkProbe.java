@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.Member;
 import java.net.InetAddress;

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.WriteThroughStore;
 import io.supervised.engine.registry.EntryCodec;
 import org.infinispan.Cache;
 import org.infinispan.commands.write.PutKeyValueCommand;
@@ -58,13 +57,13 @@ public final class MergedWrites extends DDAsyncInterceptor {
         || !topology.isSegmentWriteOwner(write.getSegment())) {
       return;
     }
-    byte[] merged = WriteThroughStore.frame(write.getValue());
+    byte[] merged = StorageFormat.frame(write.getValue());
     container.compute(
         write.getSegment(),
         write.getKey(),
-        (key, present, entries) -> present == null
-                || EntryCodec.isNewer(merged, WriteThroughStore.frame(present.getValue()))
-            ? entries.create(key, write.getValue(), write.getMetadata())
-            : present);
+        (key, present, entries) ->
+            present == null || EntryCodec.isNewer(merged, StorageFormat.frame(present.getValue()))
+                ? entries.create(key, write.getValue(), write.getMetadata())
+                : present);
   }
 }

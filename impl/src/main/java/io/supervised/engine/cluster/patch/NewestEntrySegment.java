@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.patch;
 
-import io.supervised.engine.cluster.WriteThroughStore;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +59,6 @@ public final class NewestEntrySegment extends PeekableTouchableContainerMap<Obje
   }
 
   private static byte[] frame(InternalCacheEntry<Object, Object> entry) {
-    return WriteThroughStore.frame(entry.getValue());
+    return StorageFormat.frame(entry.getValue());
   }
 }

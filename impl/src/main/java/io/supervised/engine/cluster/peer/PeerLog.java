@@ -7,7 +7,6 @@ import io.supervised.engine.core.HostList;
 import java.lang.invoke.MethodHandles;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.time.Instant;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -16,14 +15,12 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Messages about control connections, membership and TLS. {@code message-ranges.txt} lists the ids. */
+/** Messages about control connections, membership and handshakes. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface PeerLog extends BasicLogger {
 
   PeerLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), PeerLog.class, "io.supervised.peer");
-  PeerLog TLS_LOG =
-      Logger.getMessageLogger(MethodHandles.lookup(), PeerLog.class, "io.supervised.tls");
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -160,24 +157,4 @@ public interface PeerLog extends BasicLogger {
           + " the cluster until the link works, unless the cluster needs both. Check routes and"
           + " firewalls in both directions, for the listed ports and the ports %d above them")
   String linksBroken(String pairs, int controlOffset);
-
-  @LogMessage(level = Logger.Level.DEBUG)
-  @Message(id = 380, value = "Node '%s' now presents a new certificate")
-  void renewed(String node);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 381,
-      value = "The new credentials of node '%s' cannot be used, so it keeps the previous ones: %s."
-          + " The node checks them again on new connections")
-  void notRenewed(String node, String why);
-
-  @Message(id = 382, value = "Node '%s' cannot load its TLS credentials: %s. Check %s")
-  StartupException unusable(String node, String why, String keys, @Cause Throwable cause);
-
-  @Message(
-      id = 1140,
-      value =
-          "The %s certificate of node '%s' is valid until %s; after that, new connections fail. Replace its files; no restart is needed")
-  String expires(String use, String node, Instant expiry);
 }

@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -74,7 +73,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
       try {
         submitHandshake(super.accept());
       } catch (IOException | RuntimeException | Error failed) {
-        PeerLog.TLS_LOG.debug("not accepted", failed);
+        TlsLog.LOG.debug("not accepted", failed);
         LockSupport.parkNanos(ACCEPT_BACKOFF_NANOS);
       }
     }
@@ -84,7 +83,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
     try {
       handshakes.execute(() -> authenticate(socket));
     } catch (RejectedExecutionException tooMany) {
-      PeerLog.TLS_LOG.trace("turned away", tooMany);
+      TlsLog.LOG.trace("turned away", tooMany);
       close(socket);
     }
   }
@@ -96,8 +95,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
       socket.setSoTimeout(0);
       authenticated.add(socket);
     } catch (IOException rejected) {
-      PeerLog.TLS_LOG.debugf(
-          rejected, "connection from %s refused", socket.getRemoteSocketAddress());
+      TlsLog.LOG.debugf(rejected, "connection from %s refused", socket.getRemoteSocketAddress());
       close(socket);
     }
   }
@@ -106,7 +104,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
     try {
       socket.close();
     } catch (IOException unclean) {
-      PeerLog.TLS_LOG.trace("socket", unclean);
+      TlsLog.LOG.trace("socket", unclean);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.tls;
 
-import io.supervised.engine.cluster.peer.PeerLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,11 +49,11 @@ public final class CertificateMonitor {
         .filter(end -> now.plus(notice).isAfter(end))
         .map(end -> new Problem(
             now.isAfter(end) ? "certificate-expired" : "certificate-expiring",
-            PeerLog.TLS_LOG.expires(use, node, end),
+            TlsLog.LOG.expires(use, node, end),
             1,
             since));
     if (problem.isPresent() && now.isAfter(nextWarning)) {
-      PeerLog.TLS_LOG.warn(problem.get().message());
+      TlsLog.LOG.warn(problem.get().message());
       nextWarning = now.plus(Duration.ofDays(1));
     }
   }

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.tls;
 
-import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -38,7 +37,7 @@ record Identity(
     try {
       names.addAll(PeerNames.of(chain.get(0)));
     } catch (CertificateParsingException unreadable) {
-      PeerLog.TLS_LOG.debug("names of this node's certificate", unreadable);
+      TlsLog.LOG.debug("names of this node's certificate", unreadable);
     }
     return new PeerNames(names);
   }

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.tls;
 
-import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -114,7 +113,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       } catch (InvalidKeySpecException other) {
-        PeerLog.TLS_LOG.tracef("%s is no key for %s", key, algorithm);
+        TlsLog.LOG.tracef("%s is no key for %s", key, algorithm);
       }
     }
     throw new GeneralSecurityException(

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.tls;
 
-import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -35,7 +34,7 @@ public final class ReloadingContext {
       this.context = content.context(node);
       this.expiry = content.expiry();
     } catch (GeneralSecurityException | IOException bad) {
-      throw PeerLog.TLS_LOG.unusable(node, String.valueOf(bad.getMessage()), keys, bad);
+      throw TlsLog.LOG.unusable(node, String.valueOf(bad.getMessage()), keys, bad);
     }
   }
 
@@ -67,12 +66,12 @@ public final class ReloadingContext {
         context = now.context(node);
         expiry = now.expiry();
         content = now;
-        PeerLog.TLS_LOG.renewed(node);
+        TlsLog.LOG.renewed(node);
       }
       failing = false;
     } catch (GeneralSecurityException | IOException | RuntimeException bad) {
       if (!failing) {
-        PeerLog.TLS_LOG.notRenewed(node, String.valueOf(bad.getMessage()));
+        TlsLog.LOG.notRenewed(node, String.valueOf(bad.getMessage()));
       }
       failing = true; // files may be in the middle of being changed
     }

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster.tls;
 
-import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -107,7 +106,7 @@ final class TlsSocket extends Socket {
       setSoTimeout(LINGER_MILLIS);
       super.getInputStream().readNBytes(MAX_DRAINED_BYTES);
     } catch (IOException ended) {
-      PeerLog.TLS_LOG.trace("refused", ended);
+      TlsLog.LOG.trace("refused", ended);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.supervised.engine.codec.adapter;
 
-import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.tree.AdaptedShapes;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -141,8 +140,7 @@ public final class Adapters {
       try {
         return createBuiltIn(each);
       } catch (IllegalStateException otherVersion) {
-        EvolutionLog.LOG.unsupportedLibrary(
-            each.getName(), String.valueOf(otherVersion.getCause()));
+        AdapterLog.LOG.unsupportedLibrary(each.getName(), String.valueOf(otherVersion.getCause()));
         return Optional.empty();
       }
     });

@@ -3,19 +3,18 @@ package io.supervised.engine.node.event;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
+import io.supervised.engine.node.event.ChildWatch.Change;
+import io.supervised.engine.node.event.ChildWatch.Change.Crashed;
+import io.supervised.engine.node.event.ChildWatch.Change.GivenUp;
+import io.supervised.engine.node.event.ChildWatch.Change.Moved;
+import io.supervised.engine.node.event.ChildWatch.Change.Started;
+import io.supervised.engine.node.event.ChildWatch.Change.Stopped;
 import io.supervised.engine.node.event.SupervisorEvent.CrashedAnywhere;
 import io.supervised.engine.node.event.SupervisorEvent.GivenUpAnywhere;
 import io.supervised.engine.node.event.SupervisorEvent.MovedAnywhere;
 import io.supervised.engine.node.event.SupervisorEvent.StartedAnywhere;
 import io.supervised.engine.node.event.SupervisorEvent.StoppedAnywhere;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.ChildWatch;
-import io.supervised.engine.registry.ChildWatch.Change;
-import io.supervised.engine.registry.ChildWatch.Change.Crashed;
-import io.supervised.engine.registry.ChildWatch.Change.GivenUp;
-import io.supervised.engine.registry.ChildWatch.Change.Moved;
-import io.supervised.engine.registry.ChildWatch.Change.Started;
-import io.supervised.engine.registry.ChildWatch.Change.Stopped;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
@@ -46,8 +45,10 @@ public final class ClusterWatch {
         (name, now) ->
             events.postChildTask(target -> dispatch(target, watch.changed(name, now.child()))));
     List<ChildInfo> running = new ArrayList<>();
-    registry.forEachResident(
-        (key, entry) -> entry.child().filter(ClusterWatch::runs).ifPresent(running::add));
+    registry
+        .listings()
+        .forEachResident(
+            (key, entry) -> entry.child().filter(ClusterWatch::runs).ifPresent(running::add));
     events.postNodeTask(target -> running.forEach(child -> addRunning(child, target, self)));
   }
 

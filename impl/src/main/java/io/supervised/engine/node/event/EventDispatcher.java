@@ -1,7 +1,7 @@
 package io.supervised.engine.node.event;
 
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.OperationLog;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -11,18 +11,15 @@ import io.supervised.engine.codec.index.Selection.Order;
 import io.supervised.engine.codec.index.Selection.Window;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
-import io.supervised.engine.registry.store.IndexTable;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.IndexTable;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.SegmentMatches;
-import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.hosting.StoredEntities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs the selections of one entity type. Thread-safe.
@@ -32,22 +29,6 @@ import java.util.stream.Stream;
  */
 public record QuerySource(
     SupervisedBean bean, String prefix, Supplier<Node> node, Optional<Duration> deadline) {
-
-  /** Visits the prefix and the bean of each entity type with indexed fields, in each supervisor. */
-  public static void forEachIndexedType(
-      NodeWiring parts, BiConsumer<String, SupervisedBean> action) {
-    SupervisorScope unnamed =
-        SupervisorScope.unnamed(parts.configuration.supervisors().keySet());
-    for (SupervisedBean bean : parts.plan.beans()) {
-      if (bean.state()
-          .filter(rules -> !rules.indexed().schema().fields().isEmpty())
-          .isPresent()) {
-        Stream.concat(Stream.of(unnamed), unnamed.supervisors().stream().map(unnamed::named))
-            .forEach(scope ->
-                action.accept(scope.prefix() + bean.entity().orElseThrow().prefix(), bean));
-      }
-    }
-  }
 
   IndexedFields fields() {
     return bean.state().orElseThrow().indexed();

@@ -2,20 +2,13 @@ package io.supervised.engine.node.query;
 
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.child.bean.EntityType;
-import io.supervised.engine.child.state.IndexedFields;
-import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Match;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.index.Selection;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.store.IndexTable;
-import io.supervised.engine.registry.store.IndexedType;
+import io.supervised.engine.registry.store.table.IndexTable;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.hosting.StoredEntities;
 import io.supervised.engine.segment.hosting.StoredEntities.Entity;
@@ -27,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the candidates of the index table by the rules that the holders apply, so that both give the same result. Used for one query. */
-public final class TableScan {
+final class TableScan {
   private static final long MOVE_POLL_NANOS = 20_000_000;
 
   private final Selection selection;
@@ -40,36 +33,6 @@ public final class TableScan {
   private TableScan(Selection selection, StoredEntities stored) {
     this.selection = selection;
     this.stored = stored;
-  }
-
-  /** What the store of a node indexes. */
-  public static List<IndexedType> types(NodeWiring parts) {
-    List<IndexedType> types = new ArrayList<>();
-    QuerySource.forEachIndexedType(parts, (prefix, bean) -> {
-      IndexedFields fields = bean.state().orElseThrow().indexed();
-      types.add(new IndexedType(
-          parts.configuration.cluster().name(),
-          prefix,
-          fields.schema(),
-          new Reader(prefix, fields, parts.stateCodec)));
-    });
-    return types;
-  }
-
-  private record Reader(String prefix, IndexedFields fields, Codec codec)
-      implements IndexedType.Reader {
-    @Override
-    public IndexedValues values(String name, Snapshot state) {
-      return fields
-          .schema()
-          .read(state)
-          .orElseGet(() -> fields.decode(name, fields.schema(), state, codec));
-    }
-
-    @Override
-    public String id(String name) {
-      return EntityType.idAfter(prefix, name);
-    }
   }
 
   /** Blocks. Begins again while a candidate is between two segments, at most until the deadline. */

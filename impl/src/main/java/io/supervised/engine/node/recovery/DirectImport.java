@@ -2,7 +2,7 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ImportTurns.EntryBatch;
 import java.util.Collection;
@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  */
 final class DirectImport {
 
-  private final ReplicatedMap map;
+  private final ImportTarget map;
   private final ImportTurns turns;
   private final Map<UUID, Map<String, byte[]>> lastReceived = new ConcurrentHashMap<>();
 
@@ -38,10 +38,7 @@ final class DirectImport {
 
   /** Begins to accept batches. The executor passes their entries to {@code received}, while the sender prepares the next batch. */
   DirectImport(
-      ReplicatedMap map,
-      ImportTurns turns,
-      Executor executor,
-      BiConsumer<String, byte[]> received) {
+      ImportTarget map, ImportTurns turns, Executor executor, BiConsumer<String, byte[]> received) {
     this.map = map;
     this.turns = turns;
     turns.receiveWith((from, batch) -> {
@@ -79,7 +76,7 @@ final class DirectImport {
   }
 
   /** A view without members is that of a merge. */
-  static boolean isStable(ReplicatedMap map, GridView view) {
+  static boolean isStable(ImportTarget map, GridView view) {
     return !view.members().isEmpty() && !map.isTransferring() && map.view().equals(view);
   }
 }

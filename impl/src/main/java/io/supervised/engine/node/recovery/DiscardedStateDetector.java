@@ -9,6 +9,7 @@ import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -60,12 +61,12 @@ public final class DiscardedStateDetector {
       return new Grid() {
         @Override
         public byte @Nullable [] state(String key) {
-          return registry.stateFrame(key);
+          return registry.readFrame(key, Consistency.AVAILABLE).orElse(null);
         }
 
         @Override
         public Optional<ChildInfo> child(String name) {
-          return registry.of(name).flatMap(ChildEntry::child);
+          return registry.locate(name).entry().flatMap(ChildEntry::child);
         }
       };
     }

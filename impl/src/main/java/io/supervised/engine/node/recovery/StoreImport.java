@@ -2,10 +2,10 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.registry.EntryRestorer;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.replica.EntryRestorer;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.spill.LoadedEntries;
@@ -59,7 +59,7 @@ final class StoreImport {
   }
 
   /** Returns the states without which the cluster has continued. This node must have the turn. */
-  Map<String, byte[]> fromDatabase(LoadedEntries entries, ReplicatedMap map)
+  Map<String, byte[]> fromDatabase(LoadedEntries entries, ImportTarget map)
       throws InterruptedException {
     stored = entries.size();
     EntryRestorer restorer = new EntryRestorer(map);
@@ -82,7 +82,7 @@ final class StoreImport {
    */
   Map<String, byte[]> fromDirectory(
       LoadedEntries entries,
-      ReplicatedMap map,
+      ImportTarget map,
       boolean replicated,
       BiConsumer<String, byte[]> imported)
       throws InterruptedException {
@@ -131,7 +131,7 @@ final class StoreImport {
    *
    * @return the moved entries if it is not certain that all members have done the same; otherwise none
    */
-  private List<SpillMap> adoptCommon(LoadedEntries entries, ReplicatedMap map)
+  private List<SpillMap> adoptCommon(LoadedEntries entries, ImportTarget map)
       throws InterruptedException {
     long[] digests = entries.digests();
     if (turns.comparison().compare(digests, map.view(), patience()).isEmpty()) {
@@ -157,7 +157,7 @@ final class StoreImport {
   }
 
   /** A node that is still loading would need a state transfer, which is slower. */
-  private void awaitLoadingNodes(ReplicatedMap map) throws InterruptedException {
+  private void awaitLoadingNodes(ImportTarget map) throws InterruptedException {
     awaitsLoading = awaitsLoading
         && awaitWhile(
             () -> map.view().members().size() < connectedNodes.getAsInt() || map.isTransferring());
@@ -165,7 +165,7 @@ final class StoreImport {
 
   /** Returns the keys of the entries that all owners have now. */
   private Set<String> writeInBulk(
-      Map<String, byte[]> entries, ReplicatedMap map, DirectImport direct, EntryRestorer restorer)
+      Map<String, byte[]> entries, ImportTarget map, DirectImport direct, EntryRestorer restorer)
       throws InterruptedException {
     Map<String, byte[]> ordinary = new HashMap<>(entries);
     ordinary.keySet().removeIf(RegistryKey::isInternal);
@@ -183,7 +183,7 @@ final class StoreImport {
   }
 
   /** Writes entries that only some members may have, even if this node is one of them. */
-  private void repair(Map<String, byte[]> entries, ReplicatedMap map, EntryRestorer restorer)
+  private void repair(Map<String, byte[]> entries, ImportTarget map, EntryRestorer restorer)
       throws InterruptedException {
     complete(entries, map.writeBatch(entries), restorer);
   }
@@ -207,7 +207,7 @@ final class StoreImport {
   /** The entries of a batch that this node's replica lacks, and those together with the ones of which it has another version. */
   private record Comparison(Map<String, byte[]> absent, Map<String, byte[]> different) {}
 
-  private Comparison compare(Map<String, byte[]> batch, ReplicatedMap map)
+  private Comparison compare(Map<String, byte[]> batch, ImportTarget map)
       throws InterruptedException {
     // a node that receives state holds the key of every concurrent write in its heap
     yields = yields && (!isLarge() || awaitWhile(map::isTransferring));
@@ -252,7 +252,7 @@ final class StoreImport {
   }
 
   /** Long imports end at different times. The first node must neither bootstrap without the others, nor give up on them. */
-  void awaitOthers(ReplicatedMap map) throws InterruptedException {
+  void awaitOthers(ImportTarget map) throws InterruptedException {
     if (isLarge() && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
       awaitWhile(() -> turns.isAnyImporting() || map.isTransferring());
     }

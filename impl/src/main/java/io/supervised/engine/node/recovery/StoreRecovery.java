@@ -1,15 +1,15 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.replica.EntryRestorer;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaJournal;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.LocalEntries;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ public record StoreRecovery(
    *
    * @param data opens the data grid
    */
-  public Restored restore(Supplier<ReplicatedMap> data) throws InterruptedException {
+  public Restored restore(Supplier<ImportTarget> data) throws InterruptedException {
     StoreImport stored = new StoreImport(node, timeout, turns, connectedNodes);
     store.open(node, segmentOfKey);
     if (!store.isShared()) {
@@ -62,9 +62,9 @@ public record StoreRecovery(
   }
 
   /** One node reads the table for all. A node that joins later reads nothing. */
-  private Restored fromDatabase(StoreImport stored, Supplier<ReplicatedMap> data)
+  private Restored fromDatabase(StoreImport stored, Supplier<ImportTarget> data)
       throws InterruptedException {
-    ReplicatedMap present = start(data);
+    ImportTarget present = start(data);
     if (!turns.acquireWhile(
         () -> store.hasArchivedEntries() || turns.completeUntil().isEmpty())) {
       store.follow();
@@ -79,7 +79,7 @@ public record StoreRecovery(
     return new Restored(lastRound.get(), discarded, Optional.empty());
   }
 
-  private Restored fromDirectory(StoreImport stored, Supplier<ReplicatedMap> data)
+  private Restored fromDirectory(StoreImport stored, Supplier<ImportTarget> data)
       throws InterruptedException {
     AtomicLong lastRound = new AtomicLong();
     Set<String> replicaKeys = new HashSet<>();
@@ -94,7 +94,7 @@ public record StoreRecovery(
     Map<String, byte[]> replicaStates = new HashMap<>();
     replicaKeys.forEach(key -> replicaStates.put(key, entries.remove(key)));
     replicas.ifPresent(journal -> journal.restore(replicaStates, entries));
-    ReplicatedMap present = start(data);
+    ImportTarget present = start(data);
 
     byte[] storedMarks = entries.get(RestartMarks.KEY);
     if (storedMarks != null) {
@@ -119,17 +119,17 @@ public record StoreRecovery(
     return new Restored(lastRound.get(), discarded, Optional.of(marks));
   }
 
-  private ReplicatedMap start(Supplier<ReplicatedMap> data) {
-    ReplicatedMap present = data.get();
+  private ImportTarget start(Supplier<ImportTarget> data) {
+    ImportTarget present = data.get();
     // this node may already be the primary owner of keys that the members write
-    store.start(new LocalEntries(present, replicas, segmentOf), present::get);
+    store.start(new GridEntries(present, replicas, segmentOf), present::get);
     turns.begin(() -> present.view().members());
     return present;
   }
 
-  private record LocalEntries(
-      ReplicatedMap map, Optional<ReplicaJournal> replicas, ToIntFunction<String> segmentOf)
-      implements Store.Entries {
+  private record GridEntries(
+      ImportTarget map, Optional<ReplicaJournal> replicas, ToIntFunction<String> segmentOf)
+      implements LocalEntries {
 
     @Override
     public void forEach(BiConsumer<String, byte[]> action) {
@@ -158,7 +158,7 @@ public record StoreRecovery(
 
     /** Only a shared store takes one, and it has no replica journal. */
     @Override
-    public Store.Entries snapshot() {
+    public LocalEntries snapshot() {
       List<Map<String, byte[]>> segments = map.localSnapshot();
       return action -> segments.forEach(segment -> segment.forEach(action));
     }

@@ -2,15 +2,15 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.ReplicaGuard;
-import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.replica.EntryRestorer;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.store.Store;
 import java.util.Map;
 
 /** Adds the rows of a shared store that the data grid lacks, while the cluster serves. */
-public record TableReload(Store store, ReplicatedMap map, ReplicaGuard replicas) {
+public record TableReload(Store store, ImportTarget map, ReplicaGuard replicas) {
 
   /** Blocks, and throws unless the data grid has all rows afterwards. */
   public void run() throws Exception {

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.log.RegistryLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

@@ -10,7 +10,7 @@ import io.supervised.engine.core.ReplicaRound;
 import io.supervised.engine.core.ReplicaRound.Outcome;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
-import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.log.RegistryLog;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

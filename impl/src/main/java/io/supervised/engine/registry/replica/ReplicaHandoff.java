@@ -4,7 +4,7 @@ import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.InSyncTable.Status;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaState;
-import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.replica.ReplicaRequest.Successor;
 import java.time.Duration;
 import java.util.Comparator;

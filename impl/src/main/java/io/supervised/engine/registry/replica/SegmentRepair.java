@@ -1,11 +1,10 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.core.ReplicaPeers.Digest;
-import io.supervised.engine.registry.EntryRestorer;
-import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.spill.EntryDigest;
-import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.LocalEntries;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +35,7 @@ record SegmentRepair(ReplicaContext context, LocalReplica local) {
   }
 
   /** Returns whether all owners have the entries, or newer ones. */
-  boolean write(Store.Entries entries) {
+  boolean write(LocalEntries entries) {
     EntryRestorer restorer = new EntryRestorer(local.cache().map());
     AtomicBoolean complete = new AtomicBoolean(true);
     try {

@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.Map;

@@ -67,7 +67,7 @@ public final class LoadedEntries extends AbstractMap<String, byte[]> {
   private static boolean isEvictable(String key, byte[] entry) {
     return !RegistryKey.isInternal(key)
         && (RegistryKey.isState(key)
-            || (RegistryKey.segment(key).isEmpty() && HeapEvictor.isPassivated(key, entry)));
+            || (RegistryKey.segment(key).isEmpty() && Spiller.isPassivated(key, entry)));
   }
 
   private synchronized SpillMap segmentOf(String key) {
@@ -94,7 +94,7 @@ public final class LoadedEntries extends AbstractMap<String, byte[]> {
   /**
    * Moves the evictable entries of a segment into this node's replica of it. An entry of which the replica has a newer version stays here.
    *
-   * @param replica one of {@link HeapEvictor#initialSegment}
+   * @param replica one of {@link Spiller#initialSegment}
    * @return the moved entries
    */
   public synchronized Optional<SpillMap> moveInto(int segment, SpillMap replica) {

@@ -3,7 +3,7 @@ package io.supervised.engine.registry.spill;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.registry.store.StoreLog;
+import io.supervised.engine.registry.log.StoreLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -1,10 +1,11 @@
 package io.supervised.engine.registry.store;
 
+import io.supervised.engine.registry.store.backend.EntryChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The newest unwritten change of a key, and the writers that wait for it. Guarded by its {@link Backlog}. */
+/** The newest unwritten change of a key, and the writers that wait for it. Guarded by its {@link WriteBacklog}. */
 final class DirtyEntry {
 
   /**

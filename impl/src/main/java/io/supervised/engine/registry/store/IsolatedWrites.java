@@ -2,6 +2,11 @@ package io.supervised.engine.registry.store;
 
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.EntryLookup;
+import io.supervised.engine.registry.store.backend.FailureText;
+import io.supervised.engine.registry.store.backend.StoreBackend;
+import io.supervised.engine.registry.store.backend.StoreBackoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Retries the isolated entries of the {@link Backlog} one by one, so that a row which the database rejects or has locked delays no batch. Also
+ * Retries the isolated entries of the {@link WriteBacklog} one by one, so that a row which the database rejects or has locked delays no batch. Also
  * detects a second cluster: it leaves rows that are newer than anything in this cluster's registry. Thread-safe.
  */
 final class IsolatedWrites {
@@ -20,17 +25,17 @@ final class IsolatedWrites {
   private record Failed(EntryChange change, StoreBackoff retries) {}
 
   private final StoreBackend backend;
-  private final Backlog backlog;
+  private final WriteBacklog backlog;
   private final StoreStatus status;
-  private final Store.Lookup registry;
+  private final EntryLookup registry;
   private final boolean refuses;
   private final Map<String, Failed> failed = new HashMap<>();
 
   IsolatedWrites(
       StoreBackend backend,
-      Backlog backlog,
+      WriteBacklog backlog,
       StoreStatus status,
-      Store.Lookup registry,
+      EntryLookup registry,
       boolean refuses) {
     this.refuses = refuses;
     this.backend = backend;

@@ -6,14 +6,28 @@ import io.supervised.StartupException;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryArchive;
-import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
-import io.supervised.engine.registry.store.DatabaseLocation.TableBackend;
-import io.supervised.engine.registry.store.JournalFormat.Origin;
+import io.supervised.engine.registry.spill.Spiller;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.EntryLookup;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.FailureText;
+import io.supervised.engine.registry.store.backend.LocalEntries;
+import io.supervised.engine.registry.store.backend.Origin;
+import io.supervised.engine.registry.store.backend.StoreLocation;
+import io.supervised.engine.registry.store.journal.FileOperations;
+import io.supervised.engine.registry.store.journal.JournalDirectory;
+import io.supervised.engine.registry.store.journal.LenientDirectorySync;
+import io.supervised.engine.registry.store.table.DatabaseLocation;
+import io.supervised.engine.registry.store.table.IndexTable;
+import io.supervised.engine.registry.store.table.IndexedType;
+import io.supervised.engine.registry.store.table.RowLoss;
+import io.supervised.engine.registry.store.table.TableBackend;
+import io.supervised.engine.registry.store.table.TransactionalRows;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +55,7 @@ public final class Store {
   private final Clock clock;
   private volatile String node = "";
   private volatile ToIntFunction<String> segmentOfKey = key -> 0;
-  private volatile HeapEvictor eviction;
+  private volatile Spiller eviction;
   private volatile StoreLocation.@Nullable Opened opened;
   private volatile Optional<EntryArchive> archive = Optional.empty();
   private volatile List<IndexedType> indexedTypes = List.of();
@@ -50,11 +64,11 @@ public final class Store {
   private volatile @Nullable StoreWriter writer;
   private volatile LongConsumer writes = nanos -> {};
 
-  Store(StoreLocation location, FailurePolicy policy, Clock clock) {
+  public Store(StoreLocation location, FailurePolicy policy, Clock clock) {
     this.location = location;
     this.policy = policy;
     this.clock = clock;
-    this.eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
+    this.eviction = new Spiller(new SpillFile(location.scratchDirectory()));
   }
 
   /**
@@ -92,7 +106,7 @@ public final class Store {
   }
 
   /** Evicts passivated children from the heap, from {@link #open} until {@link #close}. */
-  public HeapEvictor eviction() {
+  public Spiller eviction() {
     return eviction;
   }
 
@@ -114,9 +128,7 @@ public final class Store {
    */
   public void open(String node, ToIntFunction<String> segmentOfKey) {
     this.segmentOfKey = segmentOfKey;
-    if (location instanceof DatabaseLocation database) {
-      database.indexBy(segmentOfKey);
-    }
+    location.indexBy(segmentOfKey);
     connect(node);
   }
 
@@ -127,7 +139,7 @@ public final class Store {
   }
 
   private void connect(String node) {
-    eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
+    eviction = new Spiller(new SpillFile(location.scratchDirectory()));
     StoreLocation.Opened created = location.open(node, policy, eviction.file());
     this.node = node;
     opened = created;
@@ -179,8 +191,7 @@ public final class Store {
 
   /** Whether the store may have entries that this node needs and the running members do not hold, because they use the {@link #archive}. */
   public boolean hasArchivedEntries() {
-    return archive.isEmpty()
-        && table().filter(table -> table.migration().isComplete()).isPresent();
+    return archive.isEmpty() && table().filter(TableBackend::isMigrated).isPresent();
   }
 
   /** Indexes the table of the {@link #archive} in the background, while this node is the one that is responsible for it. The store must be started. */
@@ -188,7 +199,7 @@ public final class Store {
     table()
         .filter(table -> policy.refuses())
         .ifPresent(table -> requireNonNull(writer, "not started").everyTick(() -> {
-          table.migration().runIfDue(responsible);
+          table.migrateIfDue(responsible);
           index.ifPresent(values -> values.buildIfDue(responsible));
         }));
   }
@@ -226,7 +237,7 @@ public final class Store {
    * @param present the entries that this node has; read again for compaction and after an outage
    * @param registry distinguishes a newer row of this cluster from a row of a second cluster
    */
-  public void start(Entries present, Lookup registry) {
+  public void start(LocalEntries present, EntryLookup registry) {
     StoreWriter created = new StoreWriter(
         node,
         requireNonNull(opened, "not open").backend(),
@@ -254,7 +265,7 @@ public final class Store {
   }
 
   /** Calls {@link #start} and {@link #catchUp}, for the only writer of a store. */
-  public void startAndCatchUp(Entries present) {
+  public void startAndCatchUp(LocalEntries present) {
     start(present, key -> null);
     catchUp();
   }
@@ -304,7 +315,7 @@ public final class Store {
   }
 
   /** Writes, in the background, those of the entries that their previous writer has not stored in a shared store. */
-  public void inherit(Entries entries) {
+  public void inherit(LocalEntries entries) {
     StoreWriter open = writer;
     if (open != null && isShared()) {
       open.synchronize(entries);
@@ -325,9 +336,7 @@ public final class Store {
 
   /** The database that all members must share; empty for a directory. */
   public Optional<SharedDatabase> database() {
-    return location instanceof DatabaseLocation database
-        ? Optional.of(database.shared(policy))
-        : Optional.empty();
+    return location.database(policy);
   }
 
   /** Direct access to the rows of a database store; empty for a directory. */
@@ -365,39 +374,5 @@ public final class Store {
       open.close();
     }
     eviction.file().close();
-  }
-
-  /** Reads the cluster's current entry of a key. May block. */
-  @FunctionalInterface
-  public interface Lookup {
-    byte @Nullable [] get(String key);
-  }
-
-  /** All entries that a node has at some moment. */
-  @FunctionalInterface
-  public interface Entries {
-    void forEach(BiConsumer<String, byte[]> action);
-
-    /** As {@link #forEach}, but may omit the entries that were loaded. */
-    default void forEachNotIn(LoadedEntries loaded, BiConsumer<String, byte[]> action) {
-      forEach(action);
-    }
-
-    /** The entry that {@link #forEach} would pass now; null if there is none, or that is not known. */
-    default byte @Nullable [] peek(String key) {
-      return null;
-    }
-
-    /** If this node knows that the cluster has purged a stored name: an entry that is newer than all entries of that name. */
-    default Optional<byte[]> purgedBy(String key, byte[] stored) {
-      return Optional.empty();
-    }
-
-    /** A copy that outlasts the data grid. */
-    default Entries snapshot() {
-      Map<String, byte[]> copy = new HashMap<>();
-      forEach(copy::put);
-      return copy::forEach;
-    }
   }
 }

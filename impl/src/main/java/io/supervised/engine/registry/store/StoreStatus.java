@@ -3,6 +3,10 @@ package io.supervised.engine.registry.store;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.log.StoreLog;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.FailureText;
+import io.supervised.engine.registry.store.backend.StoreBackend;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,13 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.store.Store.Entries;
+import io.supervised.engine.registry.log.StoreLog;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.EntryLookup;
+import io.supervised.engine.registry.store.backend.FailureText;
+import io.supervised.engine.registry.store.backend.LocalEntries;
+import io.supervised.engine.registry.store.backend.StoreBackend;
+import io.supervised.engine.registry.store.backend.StoreBackoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +32,10 @@ final class StoreSynchronizer {
   private static final int MAX_FAILED_CHECKS = 10;
 
   private final StoreBackend backend;
-  private final Backlog backlog;
+  private final WriteBacklog backlog;
   private final StoreStatus status;
-  private final Entries all;
-  private final Set<Entries> requested = ConcurrentHashMap.newKeySet();
+  private final LocalEntries all;
+  private final Set<LocalEntries> requested = ConcurrentHashMap.newKeySet();
   private final StoreBackoff retries = new StoreBackoff(Duration.ofSeconds(10));
   private final AtomicBoolean repairDue = new AtomicBoolean();
 
@@ -37,7 +43,8 @@ final class StoreSynchronizer {
   private long lastCheck = System.nanoTime();
   private int failedChecks;
 
-  StoreSynchronizer(StoreBackend backend, Backlog backlog, StoreStatus status, Entries all) {
+  StoreSynchronizer(
+      StoreBackend backend, WriteBacklog backlog, StoreStatus status, LocalEntries all) {
     this.backend = backend;
     this.backlog = backlog;
     this.status = status;
@@ -45,12 +52,12 @@ final class StoreSynchronizer {
   }
 
   /** Returns at once. Equal requests are coalesced. */
-  void request(Entries entries) {
+  void request(LocalEntries entries) {
     requested.add(entries);
   }
 
   /** Checks the backend for lost changes once a second, also while a synchronization runs. */
-  void watch(Store.Lookup registry) {
+  void watch(EntryLookup registry) {
     if (System.nanoTime() - lastCheck >= CHECK_NANOS) {
       try {
         backend.checkForLoss(registry);
@@ -73,7 +80,7 @@ final class StoreSynchronizer {
     if (backend.isStale() || repairDue.get()) {
       requested.add(all);
     }
-    for (Entries entries : List.copyOf(requested)) {
+    for (LocalEntries entries : List.copyOf(requested)) {
       if (retries.nanosUntilDue() <= 0) {
         requested.remove(entries);
         attempt(entries);
@@ -81,7 +88,7 @@ final class StoreSynchronizer {
     }
   }
 
-  private void attempt(Entries entries) {
+  private void attempt(LocalEntries entries) {
     boolean repairing = entries.equals(all) && repairDue.getAndSet(false);
     try {
       if (repairing) {
@@ -118,11 +125,11 @@ final class StoreSynchronizer {
   }
 
   /** Synchronizes in the caller's thread, with one immediate retry; returns the reason if both attempts fail. */
-  Optional<String> runNow(Entries entries, Runnable drain) {
+  Optional<String> runNow(LocalEntries entries, Runnable drain) {
     return failureOf(entries, drain).flatMap(first -> failureOf(entries, drain));
   }
 
-  private Optional<String> failureOf(Entries entries, Runnable drain) {
+  private Optional<String> failureOf(LocalEntries entries, Runnable drain) {
     try {
       backend.synchronize(entries, queue(drain));
       return Optional.empty();

@@ -5,8 +5,17 @@ import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.DirtyEntry.Waiter;
-import io.supervised.engine.registry.store.Store.Entries;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.EntryLookup;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.FailureText;
+import io.supervised.engine.registry.store.backend.LocalEntries;
+import io.supervised.engine.registry.store.backend.LockedRowsException;
+import io.supervised.engine.registry.store.backend.LruMap;
+import io.supervised.engine.registry.store.backend.StoreBackend;
+import io.supervised.engine.registry.store.backend.StoreBackoff;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +31,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the {@link Backlog} in batches (group commit) on a thread of its own, and retries until each batch is written. A watchdog releases the
+ * Writes the {@link WriteBacklog} in batches (group commit) on a thread of its own, and retries until each batch is written. A watchdog releases the
  * waiting writers when a batch times out. While the store is failing, no writer waits. Thread-safe.
  */
 final class StoreWriter {
@@ -36,10 +45,10 @@ final class StoreWriter {
 
   private final StoreBackend backend;
   private final FailurePolicy policy;
-  private final Entries all;
-  private final Store.Lookup registry;
+  private final LocalEntries all;
+  private final EntryLookup registry;
   private final LongConsumer durations;
-  private final Backlog backlog = new Backlog();
+  private final WriteBacklog backlog = new WriteBacklog();
   private final StoreStatus status;
   private final IsolatedWrites isolated;
   private final StoreSynchronizer synchronizer;
@@ -60,14 +69,14 @@ final class StoreWriter {
   private volatile boolean failing;
   private volatile boolean closing;
   private volatile boolean abandoned;
-  private volatile @Nullable Entries lastEntries;
+  private volatile @Nullable LocalEntries lastEntries;
 
   StoreWriter(
       String node,
       StoreBackend backend,
       FailurePolicy policy,
-      Entries all,
-      Store.Lookup registry,
+      LocalEntries all,
+      EntryLookup registry,
       Clock clock,
       LongConsumer durations) {
     this.durations = durations;
@@ -145,13 +154,13 @@ final class StoreWriter {
     }
   }
 
-  void synchronize(Entries entries) {
+  void synchronize(LocalEntries entries) {
     synchronizer.request(entries);
   }
 
   /** Takes a snapshot of all entries, for a last synchronization after the data grid has stopped. */
   void synchronizeAtClose() {
-    Entries snapshot = all.snapshot();
+    LocalEntries snapshot = all.snapshot();
     lastEntries =
         action -> snapshot.forEach(action.andThen((key, entry) -> compared.incrementAndGet()));
   }
@@ -179,7 +188,7 @@ final class StoreWriter {
     }
     retries.reset();
     flush();
-    Entries last = lastEntries;
+    LocalEntries last = lastEntries;
     if (last != null && !abandoned) {
       synchronizer.runNow(last, this::flush).ifPresent(status::synchronizationFailed);
       flush();

@@ -1,8 +1,8 @@
 /**
  * Persists the entries of the registry, so that they survive a restart of the whole cluster.
  *
- * <p>{@link io.supervised.engine.registry.store.Store} is the entry point for the rest of the node. {@link io.supervised.engine.registry.store.StoreWriter}
- * writes, to journals in a directory or to a table.
+ * <p>{@code Store} is the entry point for the rest of the node. {@code StoreWriter} passes the changes in batches to a {@code backend}, which is either
+ * a {@code journal} in a directory or a {@code table}.
  */
 @NullMarked
 package io.supervised.engine.registry.store;

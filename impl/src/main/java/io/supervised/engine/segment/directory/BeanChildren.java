@@ -29,7 +29,7 @@ public final class BeanChildren {
   }
 
   public boolean contains(String name) {
-    return registry.of(name).filter(this::isOfBean).isPresent();
+    return registry.locate(name).entry().filter(this::isOfBean).isPresent();
   }
 
   /** Whether an entry with this name of a bean belongs to one of these children. */
@@ -47,7 +47,8 @@ public final class BeanChildren {
       int limit,
       BiFunction<String, ChildEntry, T> element,
       BiFunction<List<T>, Optional<String>, P> page) {
-    return new ChildPager(segments, registry.forPage(beanNames, prefix, limit, from != null))
+    return new ChildPager(
+            segments, registry.listings().forPage(beanNames, prefix, limit, from != null))
         .read(
             from,
             limit,
@@ -57,16 +58,16 @@ public final class BeanChildren {
 
   public long count() {
     Optional<Long> unplaced =
-        registry.countIndexed(archive -> archive.countEntities(beanNames, prefix));
+        registry.listings().countIndexed(archive -> archive.countEntities(beanNames, prefix));
     AtomicLong count = new AtomicLong(unplaced.orElse(0L));
     BiConsumer<String, ChildEntry> counter =
         (key, entry) -> find(key, entry).ifPresent(found -> count.incrementAndGet());
     if (unplaced.isEmpty()) {
       for (int segment = 0; segment < segments; segment++) {
-        registry.in(segment, beanNames).forEach(counter);
+        registry.listings().in(segment, beanNames).forEach(counter);
       }
     } else {
-      registry.forEachResident((key, entry) -> {
+      registry.listings().forEachResident((key, entry) -> {
         if (isElsewhere(entry)) {
           counter.accept(key, entry);
         }
@@ -80,7 +81,8 @@ public final class BeanChildren {
     if (!key.startsWith(prefix) || RegistryKey.segment(key).isPresent()) {
       return Optional.empty();
     }
-    return (isElsewhere(entry) ? registry.of(key) : Optional.of(entry)).filter(this::isOfBean);
+    return (isElsewhere(entry) ? registry.locate(key).entry() : Optional.of(entry))
+        .filter(this::isOfBean);
   }
 
   private static boolean isElsewhere(ChildEntry entry) {

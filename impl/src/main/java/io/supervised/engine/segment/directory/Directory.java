@@ -16,6 +16,7 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
@@ -63,8 +64,8 @@ public final class Directory {
     this.specifications = specifications;
     this.groups = groups;
     this.segments = segments;
-    this.pages =
-        new ChildPager(segments, segment -> registry.list(segment, false).decoded());
+    this.pages = new ChildPager(
+        segments, segment -> registry.listings().list(segment, false).decoded());
   }
 
   public List<ClusterNode> nodes() {
@@ -92,7 +93,7 @@ public final class Directory {
     if (home == HeldSegments.LOCAL) {
       return home;
     }
-    OptionalInt registered = registry.segmentOf(name);
+    OptionalInt registered = registry.locate(name).segment();
     return registered.isPresent()
         ? registered.getAsInt()
         : names.placed().segmentOf(name).orElse(home);
@@ -113,24 +114,25 @@ public final class Directory {
   }
 
   private boolean isGivenUp(String child) {
-    return registry.ofUnarchived(child).filter(ChildEntry::isGivenUp).isPresent();
+    return registry.locate(child).cachedEntry().filter(ChildEntry::isGivenUp).isPresent();
   }
 
   private boolean isCauseOfGiveUp(String child) {
     return registry
-        .of(child)
+        .locate(child)
+        .entry()
         .filter(entry -> !entry.history().groupStatus().givenUpWithGroup())
         .isPresent();
   }
 
   /** Whether the segment of a name is settled: it was started before, or a bean declares it. */
   public boolean isPlaced(String name) {
-    return names.declares(name) || registry.entry(name).isPresent();
+    return names.declares(name) || registry.read(name, Consistency.AVAILABLE).isPresent();
   }
 
   /** Whether a name has an entry, other than one that only records its placement. */
   public boolean isKnown(String name) {
-    return registry.of(name).isPresent();
+    return registry.locate(name).entry().isPresent();
   }
 
   /** The children that are constrained to run near the given one. */
@@ -138,7 +140,7 @@ public final class Directory {
     int segment = segmentOf(child);
     return segment == HeldSegments.LOCAL
         ? List.of()
-        : registry.in(segment % segments, List.of()).entrySet().stream()
+        : registry.listings().in(segment % segments, List.of()).entrySet().stream()
             .filter(each -> isNear(each.getValue(), child))
             .map(each -> RegistryKey.name(each.getKey()))
             .sorted()
@@ -157,7 +159,7 @@ public final class Directory {
   /** The constraint of a placement group, as text. */
   public Optional<String> constraintOf(int group) {
     return registry
-        .entry(RegistryKey.GROUPS)
+        .read(RegistryKey.GROUPS, Consistency.AVAILABLE)
         .map(ChildEntry::desired)
         .map(desired -> desired instanceof DesiredState.Groups groups
             ? groups.constraints()
@@ -196,12 +198,15 @@ public final class Directory {
   }
 
   public Optional<ChildInfo> find(String name) {
-    return registry.ofUnarchived(name).flatMap(entry -> describe(name, entry, segmentOf(name)));
+    return registry
+        .locate(name)
+        .cachedEntry()
+        .flatMap(entry -> describe(name, entry, segmentOf(name)));
   }
 
   /** The specification of a child: the stored one, or the one that its bean declares. */
   public Optional<StoredSpec> specOf(String name) {
-    return registry.of(name).flatMap(this::specOf);
+    return registry.locate(name).entry().flatMap(this::specOf);
   }
 
   /** As {@link RegistryLookup#stateVersion}. */
@@ -227,7 +232,9 @@ public final class Directory {
 
   public List<ChildInfo> children() {
     List<ChildInfo> children = new ArrayList<>();
-    registry.forEachResident((key, entry) -> describe(key, entry).ifPresent(children::add));
+    registry
+        .listings()
+        .forEachResident((key, entry) -> describe(key, entry).ifPresent(children::add));
     children.sort(Comparator.comparing(ChildInfo::name));
     return Collections.unmodifiableList(children);
   }
@@ -240,15 +247,18 @@ public final class Directory {
 
   public long countChildren(Predicate<ChildInfo> wanted) {
     AtomicLong count = new AtomicLong();
-    registry.forEachResident((key, entry) ->
-        describe(key, entry).filter(wanted).ifPresent(there -> count.incrementAndGet()));
+    registry
+        .listings()
+        .forEachResident((key, entry) ->
+            describe(key, entry).filter(wanted).ifPresent(there -> count.incrementAndGet()));
     return count.get();
   }
 
   /** Reads the entry once, so that a child that is being passivated or activated is not missed. */
   public boolean exists(String name) {
     return registry
-        .of(name)
+        .locate(name)
+        .entry()
         .filter(entry ->
             entry.isPassivated() || describe(name, entry, segmentOf(name)).isPresent())
         .isPresent();
@@ -279,7 +289,8 @@ public final class Directory {
 
   private boolean hasArrived(String name) {
     return registry
-        .of(name)
+        .locate(name)
+        .entry()
         .filter(entry -> !(entry.desired() instanceof DesiredState.Moved))
         .isPresent();
   }

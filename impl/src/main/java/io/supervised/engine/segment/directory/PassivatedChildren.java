@@ -29,7 +29,7 @@ public final class PassivatedChildren {
   }
 
   public boolean contains(String name) {
-    return registry.of(name).filter(ChildEntry::isPassivated).isPresent();
+    return registry.locate(name).entry().filter(ChildEntry::isPassivated).isPresent();
   }
 
   public PassivatedPage page(@Nullable String from, int limit, SupervisorScope scope) {
@@ -45,7 +45,7 @@ public final class PassivatedChildren {
     List<String> beans = new ArrayList<>();
     if (bean != null) {
       beans.add(bean);
-      registry.countIndexed(EntryArchive::countPassivatedByBean).stream()
+      registry.listings().countIndexed(EntryArchive::countPassivatedByBean).stream()
           .flatMap(counts -> counts.keySet().stream())
           .filter(bean::equalsIgnoreCase)
           .forEach(beans::add);
@@ -62,12 +62,15 @@ public final class PassivatedChildren {
 
   private PassivatedPage read(
       List<String> beans, @Nullable String from, int limit, ChildPager.View<PassivatedChild> view) {
-    return new ChildPager(segments, registry.forPage(beans, "", limit, from != null))
+    return new ChildPager(segments, registry.listings().forPage(beans, "", limit, from != null))
         .read(from, limit, view, PassivatedPage::new);
   }
 
   public long count(SupervisorScope scope) {
-    return registry.countIndexed(archive -> count(archive, scope)).orElseGet(() -> scan(scope));
+    return registry
+        .listings()
+        .countIndexed(archive -> count(archive, scope))
+        .orElseGet(() -> scan(scope));
   }
 
   /** The unnamed supervisor has the names that no other has. */
@@ -85,21 +88,23 @@ public final class PassivatedChildren {
         (key, entry) -> describe(key, entry, scope).ifPresent(child -> count.incrementAndGet());
     if (scope.supervisors().isEmpty()) {
       // all names are in this scope, so evicted ones need not be read
-      count.addAndGet(registry.forEachResident(counter));
+      count.addAndGet(registry.listings().forEachResident(counter));
     } else {
-      registry.forEach(counter);
+      registry.listings().forEach(counter);
     }
     return count.get();
   }
 
   /** The numbers of children of all supervisors, by the name of their bean where that is recorded. */
   public Map<String, Long> countByBean() {
-    return registry.countIndexed(EntryArchive::countPassivatedByBean).orElseGet(() -> {
+    return registry.listings().countIndexed(EntryArchive::countPassivatedByBean).orElseGet(() -> {
       Map<String, Long> beans = new HashMap<>();
-      registry.forEach((key, entry) -> entry
-          .storedSpec()
-          .filter(spec -> entry.isPassivated())
-          .ifPresent(spec -> beans.merge(spec.bean(), 1L, Long::sum)));
+      registry
+          .listings()
+          .forEach((key, entry) -> entry
+              .storedSpec()
+              .filter(spec -> entry.isPassivated())
+              .ifPresent(spec -> beans.merge(spec.bean(), 1L, Long::sum)));
       return beans;
     });
   }

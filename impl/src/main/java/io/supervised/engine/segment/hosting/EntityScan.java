@@ -4,6 +4,7 @@ import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -125,14 +126,15 @@ final class EntityScan {
   private Frames frames(String prefix, int expected) {
     if (host.registry().evicts()) {
       Map<String, byte[]> entries =
-          new HashMap<>(host.registry().list(segment, true).entries());
+          new HashMap<>(host.registry().listings().list(segment, true).entries());
       entries.keySet().removeIf(name -> !name.startsWith(prefix));
-      return new Frames(entries, host.registry()::stateFrame);
+      return new Frames(
+          entries, key -> host.registry().readFrame(key, Consistency.AVAILABLE).orElse(null));
     }
     String statePrefix = RegistryKey.stateOf(prefix);
     Map<String, byte[]> entries = new HashMap<>(2 * expected);
     Map<String, byte[]> states = new HashMap<>(2 * expected);
-    host.registry().forEachFrameIn(segment, (key, frame) -> {
+    host.registry().listings().forEachFrameIn(segment, (key, frame) -> {
       if (key.startsWith(prefix)) {
         entries.put(key, frame);
       } else if (key.startsWith(statePrefix)) {
@@ -156,18 +158,19 @@ final class EntityScan {
   private @Nullable Entity read(Selection selection, String key, ChildEntry entry) {
     return entry.storedSpec().isEmpty() && !entry.isUnreadable()
         ? null
-        : stored.read(selection, key, entry, host.registry().stateEntry(key));
+        : stored.read(
+            selection, key, entry, host.registry().readState(key, Consistency.ACKNOWLEDGED));
   }
 
   /** Finds an entity wherever it is. Reads the entry again after the state, because the segment that an entity leaves deletes its state. */
   private @Nullable Entity current(Selection selection, String name) {
-    String key = host.reader().key(host.registry().segmentOf(name).orElse(segment), name);
-    ChildEntry entry = host.registry().currentInGrid(key).orElse(null);
+    String key = host.reader().key(host.registry().locate(name).segment().orElse(segment), name);
+    ChildEntry entry = host.registry().read(key, Consistency.IN_SYNC).orElse(null);
     Entity entity = entry == null ? null : read(selection, key, entry);
     if (entry != null
         && (isElsewhere(entry)
             || host.registry()
-                .currentInGrid(key)
+                .read(key, Consistency.IN_SYNC)
                 .filter(EntityScan::isElsewhere)
                 .isPresent())) {
       throw new IllegalStateException("'" + name + "' is moving");

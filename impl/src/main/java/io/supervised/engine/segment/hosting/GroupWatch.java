@@ -62,7 +62,7 @@ final class GroupWatch {
   /** Reads the entries of all grouped children, which may block. */
   void read() {
     for (String child : roster.groups().children()) {
-      registry.ofUnarchived(child).ifPresent(known -> onEntry(child, known));
+      registry.locate(child).cachedEntry().ifPresent(known -> onEntry(child, known));
     }
   }
 

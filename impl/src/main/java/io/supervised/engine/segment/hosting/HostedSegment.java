@@ -91,6 +91,7 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   void open(Token token) {
+    assert host.threads().isCurrent();
     closing.reopen();
     again = openToken != null;
     openToken = token;
@@ -142,6 +143,7 @@ public final class HostedSegment implements SegmentChildren {
 
   /** Stops all children. Their states are replicated beforehand, if there is time. */
   void close() {
+    assert host.threads().isCurrent();
     host.events().childrenStopping(number, count());
     closing.begin(idle.closing() ? List::of : this::preReplicate, supervisor::close);
   }
@@ -157,6 +159,7 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public void closed() {
+    assert host.threads().isCurrent();
     idle.closed();
     states.dropLookedUpRows();
     closing.stopped(mayWrite());
@@ -171,6 +174,7 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public void start(StartRequest request) {
+    assert host.threads().isCurrent();
     String child = request.child();
     Token token = request.token();
     try {
@@ -188,6 +192,7 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public void stop(String child, Token token) {
+    assert host.threads().isCurrent();
     host.children().stop(child, token);
   }
 

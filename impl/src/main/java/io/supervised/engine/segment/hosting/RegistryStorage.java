@@ -10,13 +10,14 @@ import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Handover;
+import io.supervised.engine.segment.InFlightWrites;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentHint;
@@ -132,6 +133,7 @@ final class RegistryStorage implements SegmentStorage {
       Callable<SegmentReader.Names> source,
       Consumer<Map<String, ChildEntry>> known,
       Consumer<Throwable> failure) {
+    assert host.threads().isCurrent();
     reads++;
     host.threads()
         .read(
@@ -218,6 +220,7 @@ final class RegistryStorage implements SegmentStorage {
 
   /** The names that accumulate during a read form the next one. */
   private void lookUpWaiting() {
+    assert host.threads().isCurrent();
     if (lookingUp || lookups.isEmpty()) {
       return;
     }
@@ -230,7 +233,7 @@ final class RegistryStorage implements SegmentStorage {
         .whenComplete((found, failure) -> {
           for (Lookup each : batch) {
             Optional<StateUnavailableException> lost = failure == null
-                ? host.registry().lostEntry(host.reader().key(number, each.name()))
+                ? host.registry().forHolder().lostEntry(host.reader().key(number, each.name()))
                 : Optional.empty();
             if (lost.isPresent()) {
               host.children().problems().entryLost(each.name(), lost.get());
@@ -315,6 +318,7 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public boolean isSettled(String name) {
+    assert host.threads().isCurrent();
     return reads == 0 && writes.of(name).isEmpty();
   }
 
@@ -327,6 +331,7 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void put(String child, ChildEntry entry) {
+    assert host.threads().isCurrent();
     writes.add(child, entry);
     segment.passivation.written(child, entry);
     host.groups().onEntry(child, entry);
@@ -336,11 +341,13 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+    assert host.threads().isCurrent();
     return states.pendingWrites().write(child, state);
   }
 
   @Override
   public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
+    assert host.threads().isCurrent();
     ChildEntry entry = segment.supervisor().known(child);
     return entry != null && entry.desired() instanceof DesiredState.Ended
         ? states.deletionOfTerminated(child, spec, version)
@@ -354,6 +361,7 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void handOff(String child, ChildEntry next, SegmentHint to) {
+    assert host.threads().isCurrent();
     if (states.pendingWrites().inFlight(child).isPresent()) {
       host.threads()
           .execute(() ->
@@ -423,7 +431,8 @@ final class RegistryStorage implements SegmentStorage {
     host.threads()
         .read(
             () -> host.registry()
-                .state(host.reader().key(from, child))
+                .readState(host.reader().key(from, child), Consistency.ACKNOWLEDGED)
+                .flatMap(ChildEntry::savedState)
                 .map(new StoredPages(host, from, child)::inline),
             read -> host.threads().execute(() -> state.complete(read)),
             failed -> host.threads().execute(() -> state.completeExceptionally(failed)));

@@ -4,7 +4,7 @@ import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.Version;
@@ -45,7 +45,7 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public Snapshot open() {
-    ChildRegistry.CurrentState current = states.readFor(activation);
+    HolderReader.CurrentState current = states.readFor(activation);
     Optional<ChildEntry> saved = current.entry();
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
     restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;

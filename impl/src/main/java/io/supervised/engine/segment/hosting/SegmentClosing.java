@@ -1,6 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.registry.InFlightWrites;
+import io.supervised.engine.segment.InFlightWrites;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

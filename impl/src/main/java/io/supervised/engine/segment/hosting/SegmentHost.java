@@ -16,6 +16,7 @@ import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.segment.PlacedNames;
@@ -406,7 +407,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Reads the entry of a key in the background, if there is one; to be called periodically. */
   public void poll(String key, Consumer<ChildEntry> known) {
-    threads.poll(key, () -> registry.entry(key).ifPresent(known));
+    threads.poll(key, () -> registry.read(key, Consistency.AVAILABLE).ifPresent(known));
   }
 
   /** Null if this node does not have the segment. */

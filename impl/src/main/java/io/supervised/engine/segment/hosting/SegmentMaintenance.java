@@ -4,7 +4,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.registry.ArchiveReader;
-import io.supervised.engine.registry.GridEvictor;
+import io.supervised.engine.registry.Archiver;
 import io.supervised.engine.segment.EvictedNames;
 import io.supervised.engine.segment.SegmentLog;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class SegmentMaintenance {
   public static final String ARCHIVE_LABEL = "supervised.archive";
 
   private final SegmentHost host;
-  private final Map<HostedSegment, GridEvictor> evictors = new HashMap<>(); // guarded by this
+  private final Map<HostedSegment, Archiver> evictors = new HashMap<>(); // guarded by this
   private Set<UUID> gridMembers = Set.of();
 
   SegmentMaintenance(SegmentHost host) {
@@ -126,7 +126,7 @@ public final class SegmentMaintenance {
       if (mayEvictFromGrid(each)) {
         try {
           evictors
-              .computeIfAbsent(each, held -> host.registry().evictorOf(held.number))
+              .computeIfAbsent(each, held -> host.registry().archiverOf(held.number))
               .sweep(host.reader().horizon(each.number), age, () -> mayEvictFromGrid(each));
         } catch (RuntimeException unavailable) { // the entries stay until the next call
           SegmentLog.LOG.debugf(

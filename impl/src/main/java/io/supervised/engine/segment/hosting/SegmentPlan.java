@@ -8,7 +8,7 @@ import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.store.TransactionalRows;
+import io.supervised.engine.registry.store.table.TransactionalRows;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.StartCause;

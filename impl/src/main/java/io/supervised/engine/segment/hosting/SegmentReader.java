@@ -5,6 +5,7 @@ import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SegmentListing;
@@ -167,6 +168,7 @@ final class SegmentReader {
     TombstoneHorizon horizon = horizon(segment);
     Map<String, ChildEntry> found = new HashMap<>();
     registry
+        .forHolder()
         .current(children.stream().map(child -> key(segment, child)).toList(), horizon, stateRows)
         .forEach((key, entry) -> {
           if (!horizon.hides(entry)) {
@@ -184,7 +186,7 @@ final class SegmentReader {
       Map<String, ChildEntry> own = new LinkedHashMap<>();
       plan.declaredIn(segment)
           .forEach(child -> registry
-              .currentInGrid(child.name())
+              .read(child.name(), Consistency.IN_SYNC)
               .ifPresent(entry -> own.put(child.name(), entry)));
       return new Names(own, 0, true);
     }
@@ -192,7 +194,7 @@ final class SegmentReader {
     int hashed = segment % plan.hashed();
     SegmentListing listing = registry
         .guard()
-        .read(hashed, () -> registry.list(hashed, withEvicted && segment == hashed));
+        .read(hashed, () -> registry.listings().list(hashed, withEvicted && segment == hashed));
     Map<String, ChildEntry> listed = listing.decoded();
     listed.keySet().removeIf(key -> segmentOfKey(key) != segment);
     boolean complete = archiveOf(segment).isEmpty()
@@ -221,7 +223,7 @@ final class SegmentReader {
 
   private boolean tryMergeRows(Map<String, ChildEntry> listed, TombstoneHorizon horizon) {
     try {
-      registry.mergeRows(listed, List.copyOf(listed.keySet()), horizon);
+      registry.forHolder().mergeRows(listed, List.copyOf(listed.keySet()), horizon);
       return true;
     } catch (StateUnavailableException failed) {
       SegmentLog.LOG.debug("entries not compared with their rows", failed);

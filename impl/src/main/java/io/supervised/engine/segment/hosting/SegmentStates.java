@@ -12,8 +12,9 @@ import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
@@ -70,27 +71,27 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   }
 
   Optional<ChildEntry> readReplicated(String child) {
-    return host.registry().stateEntry(host.reader().key(segment, child));
+    return host.registry().readState(host.reader().key(segment, child), Consistency.ACKNOWLEDGED);
   }
 
   /** As {@link #read}, for an activation. The data grid suffices for a child that is never passivated, if the archive is unavailable. */
-  ChildRegistry.CurrentState readFor(StartRequest activation) {
+  HolderReader.CurrentState readFor(StartRequest activation) {
     Optional<ChildEntry> inFlight = pendingWrites.inFlight(activation.child());
     if (inFlight.isPresent()) {
-      return new ChildRegistry.CurrentState(inFlight, false);
+      return new HolderReader.CurrentState(inFlight, false);
     }
     String key = host.reader().key(segment, activation.child());
     Optional<byte[]> row = lookedUp.remove(activation.child());
     if (host.registry().archive().isPresent() && host.plan().neverPassivates(activation.spec())) {
-      Optional<ChildEntry> copy = host.registry().gridState(key);
+      Optional<ChildEntry> copy = host.registry().readState(key, Consistency.IN_SYNC);
       if (host.children().isStoreRefusing()
           && (copy.isPresent() || (mayHaveNoRecord(activation) && !activation.hasState()))) {
-        return new ChildRegistry.CurrentState(copy, false);
+        return new HolderReader.CurrentState(copy, false);
       }
     }
     return row == null
-        ? host.registry().currentState(key, activation.hasState())
-        : host.registry().currentState(key, activation.hasState(), () -> row);
+        ? host.registry().forHolder().currentState(key, activation.hasState())
+        : host.registry().forHolder().currentState(key, activation.hasState(), () -> row);
   }
 
   /** Keeps the state row of a child that is passivated or unknown, until {@link #dropLookedUpRows}. */
@@ -169,6 +170,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   /** Records that the child currently has no activation here. */
   void onChildStopped(String child) {
+    assert host.threads().isCurrent();
     running.remove(child);
     established.remove(child);
     withoutPages.remove(child);
@@ -257,6 +259,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   @Override
   public void put(String child, ChildEntry state) {
+    assert host.threads().isCurrent();
     String key = RegistryKey.stateOf(host.reader().key(segment, child));
     boolean isNext = established.contains(child);
     lookedUp.remove(child);
@@ -268,6 +271,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   @Override
   public void acknowledged(String child) {
+    assert host.threads().isCurrent();
     if (running.containsKey(child)) {
       established.add(child);
     }

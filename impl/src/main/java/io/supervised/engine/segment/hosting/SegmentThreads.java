@@ -75,6 +75,11 @@ public final class SegmentThreads implements AutoCloseable {
     return submit(decisions::dispatch, task);
   }
 
+  /** For assertions: whether the caller is within a task of {@link #execute} or {@link #dispatch}. */
+  public boolean isCurrent() {
+    return decisions.isCurrent();
+  }
+
   private static boolean submit(Executor executor, Runnable task) {
     try {
       executor.execute(() -> {

@@ -3,6 +3,7 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.engine.child.ledger.BacklogPage;
 import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.ReceiptPage;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
@@ -49,6 +50,6 @@ record StoredPages(SegmentHost host, int segment, String child) {
   private Stream<String> keys(Stream<String> pages) {
     return pages
         .map(page -> RegistryKey.stateOf(host.reader().key(segment, name(page))))
-        .takeWhile(key -> host.registry().stateFrame(key) != null);
+        .takeWhile(key -> host.registry().readFrame(key, Consistency.AVAILABLE).isPresent());
   }
 }

@@ -106,6 +106,7 @@ public final class DueWakeup {
 
   /** One segment at a time, which bounds the heap that scans take. */
   private void scanNext(Iterator<PassivatedIndex> open, Instant now) {
+    assert segments.threads().isCurrent();
     while (!scanning && open.hasNext()) {
       PassivatedIndex index = open.next();
       if (index.needsScan(now) && index.segment().mayWrite()) {
@@ -121,6 +122,7 @@ public final class DueWakeup {
   }
 
   private void activateIfDue(PassivatedIndex index, String child, Instant now) {
+    assert segments.threads().isCurrent();
     SegmentSupervisor supervisor = index.segment().supervisor();
     activating++;
     var unused = supervisor

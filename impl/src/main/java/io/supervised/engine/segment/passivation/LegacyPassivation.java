@@ -6,6 +6,7 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
@@ -31,13 +32,20 @@ public record LegacyPassivation(
     ChildOperations operations,
     Codec codec) {
   private Optional<DesiredState.SavedState> state(String child) {
-    return registry.of(child).filter(ChildEntry::isLegacyPassivation).flatMap(entry -> {
-      OptionalInt placed = registry.segmentOf(child);
-      return registry
-          .state(placed.isPresent() ? RegistryKey.placed(placed.getAsInt(), child) : child)
-          .filter(kept -> entry.desired() instanceof DesiredState.Ended ended
-              && ended.operation().equals(DesiredState.Passivated.marker(kept.startId())));
-    });
+    return registry
+        .locate(child)
+        .entry()
+        .filter(ChildEntry::isLegacyPassivation)
+        .flatMap(entry -> {
+          OptionalInt placed = registry.locate(child).segment();
+          return registry
+              .readState(
+                  placed.isPresent() ? RegistryKey.placed(placed.getAsInt(), child) : child,
+                  Consistency.ACKNOWLEDGED)
+              .flatMap(ChildEntry::savedState)
+              .filter(kept -> entry.desired() instanceof DesiredState.Ended ended
+                  && ended.operation().equals(DesiredState.Passivated.marker(kept.startId())));
+        });
   }
 
   /** As {@link io.supervised.engine.segment.SegmentEnvironment#identify}. */

@@ -65,6 +65,7 @@ final class PassivatedIndex implements PassivationListener {
 
   @Override
   public void written(String child, ChildEntry entry) {
+    assert threads.isCurrent();
     if (entry.parked() == 0) {
       if (parked.remove(child) != null && moreParked) {
         startOverLater();
@@ -83,6 +84,7 @@ final class PassivatedIndex implements PassivationListener {
 
   /** Offers a due child again that could not be activated. */
   void postpone(String child) {
+    assert threads.isCurrent();
     if (postponed.size() >= DueTimes.CAPACITY / 4) {
       startOverLater();
     } else if (postponed.add(child)) {

@@ -7,6 +7,7 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
@@ -112,14 +113,15 @@ public final class UnclaimedStates {
     // An archive may be very large, so it is read only for the beans that no member has.
     Optional<List<String>> absent = lookup
         .registry()
+        .listings()
         .countIndexed(EntryArchive::countPassivatedByBean)
         .map(counts -> counts.keySet().stream()
             .filter(bean -> members.stream().allMatch(member -> BeanLabels.lacks(member, bean)))
             .toList());
     if (absent.filter(List::isEmpty).isPresent()) {
-      lookup.registry().forEachResident(check);
+      lookup.registry().listings().forEachResident(check);
     } else {
-      lookup.registry().forEach(absent.orElse(List.of()), check);
+      lookup.registry().listings().forEach(absent.orElse(List.of()), check);
     }
     return found;
   }
@@ -128,7 +130,7 @@ public final class UnclaimedStates {
   private boolean hasState(String key, ChildEntry entry, boolean withLedger) {
     return lookup
             .registry()
-            .stateEntry(key)
+            .readState(key, Consistency.ACKNOWLEDGED)
             .map(stored -> stored.stateOf(entry.desired().startId()))
             .filter(record -> !(withLedger ? record : LedgerSection.strip(record)).isNone())
             .isPresent()

@@ -8,9 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.AdminServer;
+import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.cluster.tls.PemFiles;
 import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.cluster.tls.ServerCertificate;
@@ -49,7 +49,7 @@ class CommandRunnerTest {
   private AdminServer server;
 
   private void start(Optional<SSLContext> tls) throws IOException {
-    Route recording = request -> {
+    HttpRoute recording = request -> {
       received.add(request.parameters());
       return Response.of(Map.of("done", false));
     };

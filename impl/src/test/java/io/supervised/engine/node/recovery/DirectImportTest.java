@@ -18,15 +18,15 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.core.Timing;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.replica.CatchUpGuard;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaContext;
-import io.supervised.engine.registry.spill.HeapEvictor;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.spill.Spiller;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -221,7 +221,7 @@ class DirectImportTest {
     }
   }
 
-  private final class Node implements ReplicatedMap {
+  private final class Node implements ImportTarget {
     final UUID id;
     final Map<String, byte[]> replica = new ConcurrentHashMap<>();
     final CatchUpGuard guard;
@@ -301,9 +301,8 @@ class DirectImportTest {
       if (id.equals(third.id)) {
         beforeThirdAdopts.run();
       }
-      SpillMap moved = entries
-          .moveInto(0, new HeapEvictor(spill).initialSegment(0).entries())
-          .orElseThrow();
+      SpillMap moved =
+          entries.moveInto(0, new Spiller(spill).initialSegment(0).entries()).orElseThrow();
       moved.forEach(this::keepNewer);
       adopted = moved.size();
       return List.of(moved);

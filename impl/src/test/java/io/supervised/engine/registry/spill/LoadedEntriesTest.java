@@ -46,7 +46,7 @@ class LoadedEntriesTest {
       loaded.exclude(excluded);
       Map<String, byte[]> found = new HashMap<>();
       for (int number = 0; number < SEGMENTS; number++) {
-        HeapEvictor.Segment replica = new HeapEvictor(file).initialSegment(number);
+        Spiller.Segment replica = new Spiller(file).initialSegment(number);
         for (int write = 0; write < 200; write++) {
           Map.Entry<String, byte[]> each = entry(random);
           if (segmentOf(each.getKey()) == number

@@ -154,8 +154,8 @@ class SpillMapTest {
 
   @Test
   void passivated_children_stay_resident_while_the_disk_is_full() {
-    HeapEvictor eviction = new HeapEvictor(file);
-    HeapEvictor.Segment segment = eviction.newSegment();
+    Spiller eviction = new Spiller(file);
+    Spiller.Segment segment = eviction.newSegment();
     byte[] state = TestFrames.savedStateIn(1, 1);
     ChildEntry started = TestEntries.started(1, 1);
     Version later = TestEntries.written(1, 2);

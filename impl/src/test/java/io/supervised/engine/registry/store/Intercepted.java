@@ -44,7 +44,7 @@ public final class Intercepted {
   }
 
   /** A data source that always provides the same connection, and never closes it. */
-  static DataSource only(Connection connection) {
+  public static DataSource only(Connection connection) {
     return of(DataSource.class, null, (operation, arguments, real) -> switch (operation.getName()) {
       case "getConnection" -> connection;
       case "close" -> null;

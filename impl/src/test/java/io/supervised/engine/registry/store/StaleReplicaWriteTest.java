@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.registry.store.backend.EntryChange;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A change that has lost against a later holder's row is dropped only if no acknowledgement depends on it. */
 class StaleReplicaWriteTest {
 
-  private final Backlog backlog = new Backlog();
+  private final WriteBacklog backlog = new WriteBacklog();
   private final EntryChange change = EntryChange.write("cart", TestFrames.running(1));
   private final List<String> outcomes = new ArrayList<>();
 

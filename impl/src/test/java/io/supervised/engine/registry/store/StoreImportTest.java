@@ -13,6 +13,7 @@ import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.registry.store.journal.JournalNames;
 import io.supervised.engine.testing.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;

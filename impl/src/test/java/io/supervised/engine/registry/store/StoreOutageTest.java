@@ -17,6 +17,7 @@ import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;

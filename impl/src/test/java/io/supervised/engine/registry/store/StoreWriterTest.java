@@ -8,7 +8,10 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.store.DirtyEntry.Waiter;
-import io.supervised.engine.registry.store.Store.Entries;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.LocalEntries;
+import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.testing.LogCapture;
 import java.io.IOException;
 import java.time.Clock;
@@ -110,7 +113,7 @@ class StoreWriterTest {
     }
 
     @Override
-    public void synchronize(Entries entries, Consumer<EntryChange> missing) {}
+    public void synchronize(LocalEntries entries, Consumer<EntryChange> missing) {}
 
     @Override
     public boolean isStale() {

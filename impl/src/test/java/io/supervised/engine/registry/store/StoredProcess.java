@@ -22,6 +22,7 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,40 @@
+package io.supervised.engine.admin.backup;
+
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.Version;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+
+/**
+ * Records when the last complete backup of the cluster began. Like a {@code RestoreMarker}, it is stored as the state of a name that no child
+ * can have. Any node writes it. The time is also the version of the entry, so the latest backup wins.
+ */
+public final class BackupMarker {
+
+  public static final String KEY = RegistryKey.stateOf("\u0005backup");
+
+  private BackupMarker() {}
+
+  /** Writes the marker in the background. */
+  public static void record(ChildRegistry registry, Instant taken) {
+    registry.put(KEY, entry(taken));
+  }
+
+  static ChildEntry entry(Instant taken) {
+    Version version = new Version(Version.NONE.grant(), taken.toEpochMilli());
+    byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(taken.toEpochMilli()).array();
+    DesiredState content = new DesiredState.SavedState(
+        DesiredState.NO_OPERATION, new Snapshot(0, time).withOldestLineage());
+    return new ChildEntry(content, version, version, null);
+  }
+
+  /** The time in the entry under {@link #KEY}. */
+  public static Instant timeOf(ChildEntry marker) {
+    return Instant.ofEpochMilli(
+        ByteBuffer.wrap(marker.stateOf(DesiredState.NO_OPERATION).bytes()).getLong());
+  }
+}

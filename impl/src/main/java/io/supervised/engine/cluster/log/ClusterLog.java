@@ -1,0 +1,174 @@
+package io.supervised.engine.cluster.log;
+
+import io.supervised.NotExecutedException;
+import io.supervised.StartupException;
+import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.cluster.peer.NodePorts;
+import java.lang.invoke.MethodHandles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+import org.jspecify.annotations.Nullable;
+
+/** Messages about the data grid. {@code message-ranges.txt} lists the ids. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+public interface ClusterLog extends BasicLogger {
+
+  ClusterLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), ClusterLog.class, "io.supervised.cluster");
+
+  @Message(id = 202, value = "The node could not connect to cluster '%s' from %s: %s")
+  StartupException notConnected(
+      String cluster, NodePorts ports, String reason, @Cause @Nullable Throwable cause);
+
+  @Message(
+      id = 203,
+      value = "Infinispan uses the channel '%s' instead of the one that the node created, so the"
+          + " node cannot start. Check that no other Infinispan version is on the class path")
+  StartupException foreignChannel(String other);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 206,
+      value = "Connecting to cluster '%s' from %s timed out after %s (attempt %d of %d); a member"
+          + " may have failed during the join. If all attempts fail, raise"
+          + " supervised.node.start-timeout")
+  void connectTimedOut(
+      String cluster,
+      NodePorts ports,
+      @FormatWith(DurationText.class) Duration timeout,
+      int attempt,
+      int of);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(id = 205, value = "The node did not stop cleanly: %s")
+  void uncleanStop(String what, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 208,
+      value = "Infinispan %s is on the class path, but this version of Supervised was built and"
+          + " tested with %s. If the application needs its own copy, use the same minor version"
+          + " or move it to another archive: %s")
+  void otherGridLibrary(String found, String built, List<String> copies);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 209,
+      value = "Infinispan is on the class path more than once; %s is used, but classes may be"
+          + " loaded from the other copies. Remove all but one of %s")
+  void severalGridLibraries(String found, List<String> copies);
+
+  @Message(
+      id = 210,
+      value = "The @DataGrid bean is a %s, loaded by %s. It must be an unproxied"
+          + " EmbeddedCacheManager from the Infinispan that Supervised uses. Produce a"
+          + " DefaultCacheManager with the scope @Dependent or @Singleton, and keep one"
+          + " Infinispan on the class path")
+  StartupException notACacheManager(String type, String loader);
+
+  @Message(
+      id = 211,
+      value = "The cache manager '%s' of the @DataGrid bean is not clustered. Configure a transport"
+          + " (GlobalConfigurationBuilder.defaultClusteredBuilder()), or remove the bean so that"
+          + " the node starts its own cache manager")
+  StartupException localCacheManager(String manager);
+
+  @Message(
+      id = 212,
+      value = "The cache manager of the @DataGrid bean needs its own JGroups channel for remote"
+          + " calls, but uses %s. Configure a JGroups stack for it, or remove the bean so that"
+          + " the node starts its own cache manager")
+  StartupException otherTransport(String transport);
+
+  @Message(
+      id = 213,
+      value = "The cache manager of the @DataGrid bean already has a cache '%s', which another node"
+          + " of cluster '%s' uses. Use a separate cache manager for each node in a JVM, or a"
+          + " different supervised.cluster.name")
+  StartupException cacheTaken(String cache, String cluster);
+
+  @Message(
+      id = 214,
+      value = "The cache manager of the @DataGrid bean did not discover those of %s within %s,"
+          + " although these nodes are members of cluster '%s'; its view is %s. Configure all"
+          + " cache managers with the same cluster name and with JGroups stacks that discover"
+          + " each other")
+  StartupException gridsNotConnected(
+      Set<String> members,
+      @FormatWith(DurationText.class) Duration timeout,
+      String cluster,
+      List<?> present);
+
+  @Message(
+      id = 215,
+      value = "The cache manager '%s' of the @DataGrid bean has stopped (%s). Provide one that is"
+          + " running or not yet started, and stop it after the node")
+  StartupException stoppedCacheManager(String manager, Enum<?> status);
+
+  @Message(
+      id = 216,
+      value = "Cluster '%s' refused the node: supervised.segments is %d and supervised.registry is"
+          + " %s here, but the cluster has %d and %s. Set the same values on all nodes, then"
+          + " restart this node")
+  StartupException registrySettingsDiffer(
+      String cluster, int segments, String registry, int segmentsThere, String registryThere);
+
+  @Message(
+      id = 217,
+      value = "No replica has answered a read within %s. If this persists, check the network"
+          + " between the nodes")
+  String readTimedOut(@FormatWith(DurationText.class) Duration timeout);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 218,
+      value = "Merging the replicas of %s failed and is being retried; writes wait until it"
+          + " succeeds. If this persists, check these nodes and the network between them")
+  void mergeFailed(List<?> members, @Cause Throwable cause);
+
+  @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
+  StartupException noCallChannel(String reason, @Cause Throwable cause);
+
+  @Message(
+      id = 2750,
+      value = "The Infinispan jars have incompatible versions: %s. Use %s for all of them: import"
+          + " io.supervised:supervised-bom before other BOMs, such as that of Quarkus")
+  StartupException mismatched(String jars, String version);
+
+  @Message(
+      id = 2751,
+      value = "Supervised cannot run with %s %s, found in %s. Use version %s: import"
+          + " io.supervised:supervised-bom before other BOMs, or move the application's own copy"
+          + " to another archive")
+  StartupException unsupportedLibrary(
+      String library, String found, List<String> copies, String supported);
+
+  @Message(
+      id = 2752,
+      value = "The data grid does not link with Infinispan %s and JGroups %s: %s. Use the versions"
+          + " that io.supervised:supervised-bom selects")
+  StartupException incompatibleLibraries(
+      String infinispan, String jgroups, String reason, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7120,
+      value =
+          "This node has replaced %d connections to other nodes so far, because the delivery of a message blocked their threads."
+              + " No message is lost, but calls are delayed. If the number keeps rising, check the load and the pauses of this node")
+  void connectionsReplaced(long count);
+
+  @Message(
+      id = 7503,
+      value =
+          "This node cannot read the data grid: %s. It may be shutting down, or cut off from other nodes. Retry later, or on another node")
+  NotExecutedException gridUnreadable(String reason, @Cause Throwable cause);
+}

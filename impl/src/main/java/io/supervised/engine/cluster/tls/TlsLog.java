@@ -1,0 +1,38 @@
+package io.supervised.engine.cluster.tls;
+
+import io.supervised.StartupException;
+import java.lang.invoke.MethodHandles;
+import java.time.Instant;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Messages about certificates. {@code message-ranges.txt} lists the ids. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+interface TlsLog extends BasicLogger {
+
+  TlsLog LOG = Logger.getMessageLogger(MethodHandles.lookup(), TlsLog.class, "io.supervised.tls");
+
+  @Message(id = 382, value = "Node '%s' cannot load its TLS credentials: %s. Check %s")
+  StartupException unusable(String node, String why, String keys, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.DEBUG)
+  @Message(id = 380, value = "Node '%s' now presents a new certificate")
+  void renewed(String node);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 381,
+      value = "The new credentials of node '%s' cannot be used, so it keeps the previous ones: %s."
+          + " The node checks them again on new connections")
+  void notRenewed(String node, String why);
+
+  @Message(
+      id = 1140,
+      value =
+          "The %s certificate of node '%s' is valid until %s; after that, new connections fail. Replace its files; no restart is needed")
+  String expires(String use, String node, Instant expiry);
+}

@@ -1,0 +1,65 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.IndexedFields;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.registry.store.table.IndexedType;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Lists the entity types of a node that have indexed fields. */
+public final class IndexedTypes {
+
+  private IndexedTypes() {}
+
+  /** Visits the prefix and the bean of each entity type with indexed fields, in each supervisor. */
+  public static void forEach(NodeWiring parts, BiConsumer<String, SupervisedBean> action) {
+    SupervisorScope unnamed =
+        SupervisorScope.unnamed(parts.configuration.supervisors().keySet());
+    for (SupervisedBean bean : parts.plan.beans()) {
+      if (bean.state()
+          .filter(rules -> !rules.indexed().schema().fields().isEmpty())
+          .isPresent()) {
+        Stream.concat(Stream.of(unnamed), unnamed.supervisors().stream().map(unnamed::named))
+            .forEach(scope ->
+                action.accept(scope.prefix() + bean.entity().orElseThrow().prefix(), bean));
+      }
+    }
+  }
+
+  /** What the store of a node indexes. */
+  static List<IndexedType> of(NodeWiring parts) {
+    List<IndexedType> types = new ArrayList<>();
+    forEach(parts, (prefix, bean) -> {
+      IndexedFields fields = bean.state().orElseThrow().indexed();
+      types.add(new IndexedType(
+          parts.configuration.cluster().name(),
+          prefix,
+          fields.schema(),
+          new Reader(prefix, fields, parts.stateCodec)));
+    });
+    return types;
+  }
+
+  private record Reader(String prefix, IndexedFields fields, Codec codec)
+      implements IndexedType.Reader {
+    @Override
+    public IndexedValues values(String name, Snapshot state) {
+      return fields
+          .schema()
+          .read(state)
+          .orElseGet(() -> fields.decode(name, fields.schema(), state, codec));
+    }
+
+    @Override
+    public String id(String name) {
+      return EntityType.idAfter(prefix, name);
+    }
+  }
+}

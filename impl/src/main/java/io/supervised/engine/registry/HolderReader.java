@@ -1,0 +1,137 @@
+package io.supervised.engine.registry;
+
+import io.supervised.StateUnavailableException;
+import io.supervised.engine.registry.log.RegistryLog;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the {@linkplain Consistency#ACKNOWLEDGED acknowledged} entries and states from which a holder makes decisions, several in one query. It
+ * also notices rows that the archive has lost. Thread-safe.
+ */
+public final class HolderReader {
+
+  private final ChildRegistry registry;
+  private final OrphanedStates orphans = new OrphanedStates();
+
+  HolderReader(ChildRegistry registry) {
+    this.registry = registry;
+  }
+
+  /** The current entries of some keys of one segment, with placeholders for those in the format of a newer version. */
+  public Map<String, ChildEntry> current(Collection<String> keys, TombstoneHorizon horizon) {
+    return current(keys, horizon, null);
+  }
+
+  /**
+   * The same for children that may be about to start.
+   *
+   * @param stateRows receives, by the key of the child, the state rows that the same query has read from the archive
+   */
+  public Map<String, ChildEntry> current(
+      Collection<String> keys,
+      TombstoneHorizon horizon,
+      @Nullable BiConsumer<String, Optional<byte[]>> stateRows) {
+    Map<String, ChildEntry> entries = new HashMap<>();
+    for (String key : keys) {
+      registry.read(key, Consistency.IN_SYNC).ifPresent(entry -> entries.put(key, entry));
+    }
+    if (registry.archive().isPresent()) {
+      List<String> wanted = new ArrayList<>(keys);
+      keys.stream()
+          .filter(key -> stateRows != null || !entries.containsKey(key))
+          .map(RegistryKey::stateOf)
+          .forEach(wanted::add);
+      Map<String, byte[]> rows = new HashMap<>(registry.rows(wanted));
+      for (String key : keys) {
+        byte[] state = rows.remove(RegistryKey.stateOf(key));
+        boolean hasEntry = entries.containsKey(key) || rows.containsKey(key);
+        orphans.lookedUp(key, hasEntry || state == null || isRestoring() ? null : state, horizon);
+        if (stateRows != null) {
+          stateRows.accept(key, Optional.ofNullable(state));
+        }
+      }
+      merge(entries, rows, horizon);
+    }
+    return entries;
+  }
+
+  /** A restore writes a state before its entry. */
+  private boolean isRestoring() {
+    return RestoreMarker.in(registry).filter(marker -> !marker.complete()).isPresent();
+  }
+
+  /** The reason why a name that {@link #current} has not found must not be taken for a new one, if there is any. Never blocks. */
+  public Optional<StateUnavailableException> lostEntry(String key) {
+    return orphans.contains(key)
+        ? Optional.of(RegistryLog.LOG.entryRowMissing(RegistryKey.name(key)))
+        : Optional.empty();
+  }
+
+  /** Updates the entries that were just read from the data grid with the newer rows of some keys. Changes nothing if it throws. */
+  public void mergeRows(
+      Map<String, ChildEntry> entries, Collection<String> keys, TombstoneHorizon horizon) {
+    if (registry.archive().isPresent()) {
+      merge(entries, registry.rows(keys), horizon);
+    }
+  }
+
+  private void merge(
+      Map<String, ChildEntry> entries, Map<String, byte[]> rows, TombstoneHorizon horizon) {
+    entries
+        .entrySet()
+        .removeIf(
+            each -> ArchiveReader.covers(each.getKey()) && horizon.hidesCopy(each.getValue()));
+    rows.forEach((key, frame) -> {
+      ChildEntry row = EntryCodec.readOrUnreadable(key, frame);
+      ChildEntry copy = entries.get(key);
+      if (copy == null || row.isNewerThan(copy)) {
+        entries.put(key, row);
+        if (copy != null && !RegistryKey.isState(key)) {
+          registry.put(key, row); // or queries would keep finding the outdated copy
+        }
+      }
+    });
+  }
+
+  /**
+   * The state of a child.
+   *
+   * @param archived whether the archive is known to have it
+   */
+  public record CurrentState(Optional<ChildEntry> entry, boolean archived) {}
+
+  /**
+   * Reads the {@linkplain Consistency#ACKNOWLEDGED acknowledged} state of a child that is about to start.
+   *
+   * @param required whether the entry of the child records that it {@linkplain SupervisionHistory#hasState has a state}
+   * @throws StateUnavailableException if a required state is missing
+   */
+  public CurrentState currentState(String key, boolean required) {
+    String stateKey = RegistryKey.stateOf(key);
+    return currentState(
+        key,
+        required,
+        () -> Optional.ofNullable(registry.rows(List.of(stateKey)).get(stateKey)));
+  }
+
+  /** The same with a row that may have been read before. */
+  public CurrentState currentState(
+      String key, boolean required, Supplier<Optional<byte[]>> stateRow) {
+    Optional<ChildEntry> copy = registry.readState(key, Consistency.IN_SYNC);
+    Optional<ChildEntry> row =
+        stateRow.get().map(frame -> ChildRegistry.decodeState(RegistryKey.stateOf(key), frame));
+    if (required && copy.isEmpty() && row.isEmpty()) {
+      throw RegistryLog.LOG.stateRowMissing(RegistryKey.name(key));
+    }
+    boolean archived = row.isPresent() && (copy.isEmpty() || !copy.get().isNewerThan(row.get()));
+    return new CurrentState(archived ? row : copy, archived);
+  }
+}

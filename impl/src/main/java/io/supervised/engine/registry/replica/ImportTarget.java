@@ -1,0 +1,46 @@
+package io.supervised.engine.registry.replica;
+
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.spill.LoadedEntries;
+import io.supervised.engine.registry.spill.SpillMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The registry's map as a starting node uses it to import the entries of its store. Thread-safe. */
+public interface ImportTarget extends ReplicatedMap {
+
+  /** Whether {@link #writeBatch} writes anything. */
+  default boolean writesBatches() {
+    return true;
+  }
+
+  /** As {@link #writeBatch}, for entries that the members need not pass to their stores. */
+  default Set<String> writeStoredBatch(Map<String, byte[]> entries) {
+    return writeBatch(entries);
+  }
+
+  /**
+   * Adds an entry that is not {@linkplain RegistryKey#isInternal internal} to this node's own copy, without notifying the store or the observers.
+   * Returns whether the copy has exactly this entry afterwards. A node that does not own the key adds nothing, and returns whether it
+   * reaches all owners.
+   */
+  default boolean addLocal(String key, byte[] entry) {
+    return false;
+  }
+
+  /**
+   * Moves the evictable entries that a node has loaded into its own copy, without notifying the store or the observers.
+   *
+   * @return the moved entries, by segment
+   */
+  default List<SpillMap> adoptLocal(LoadedEntries entries) {
+    return List.of();
+  }
+
+  /** Whether a state transfer is in progress between any nodes. */
+  default boolean isTransferring() {
+    return false;
+  }
+}

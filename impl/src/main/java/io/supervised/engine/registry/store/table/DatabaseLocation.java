@@ -1,0 +1,65 @@
+package io.supervised.engine.registry.store.table;
+
+import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.Origin;
+import io.supervised.engine.registry.store.backend.StoreLocation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import javax.sql.DataSource;
+
+/** A store in the application's database, in which all nodes write to one table. */
+public final class DatabaseLocation implements StoreLocation {
+
+  private final Supplier<DataSource> dataSource;
+  private final EntryTable table;
+  private final TransactionRunner transactions;
+
+  public DatabaseLocation(Supplier<DataSource> dataSource, Origin origin) {
+    this.dataSource = dataSource;
+    this.table = new EntryTable(origin);
+    this.transactions = new TransactionRunner(dataSource, EntryTable.DEFINITION);
+  }
+
+  @Override
+  public Optional<SharedDatabase> database(FailurePolicy policy) {
+    List<String> ids =
+        List.of(table.markerId(), EntryTable.BOOKKEEPING.id(LossDetector.witnessKey(table)));
+    TransactionRunner.Work<Boolean> indexed =
+        connection -> !table.contents(connection, ids).isEmpty();
+    return Optional.of(new SharedDatabase(
+        DatabaseRole.STORE,
+        dataSource,
+        policy.refuses() ? Optional.of(indexed) : Optional.empty()));
+  }
+
+  public TransactionalRows transactionalRows(FailurePolicy policy) {
+    return new TransactionalRows(dataSource, table, policy.hardLimit());
+  }
+
+  @Override
+  public Path scratchDirectory() {
+    return Path.of(System.getProperty("java.io.tmpdir"));
+  }
+
+  @Override
+  public void indexBy(ToIntFunction<String> segmentOfKey) {
+    table.indexBy(segmentOfKey);
+  }
+
+  @Override
+  public Opened open(String node, FailurePolicy policy, SpillFile spill) {
+    return new TableBackend(dataSource, table, transactions, policy).open(spill);
+  }
+
+  @Override
+  public boolean isShared() {
+    return true;
+  }
+}

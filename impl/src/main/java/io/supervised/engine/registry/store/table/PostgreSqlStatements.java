@@ -1,0 +1,149 @@
+package io.supervised.engine.registry.store.table;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.registry.store.table.EntryTable.Row;
+import io.supervised.engine.registry.store.table.IndexSql.Sql;
+import io.supervised.engine.registry.store.table.RowIndex.Column;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends all rows as arrays in one statement. A JDBC batch would not do: the server keeps the locks of its first statements while it waits for the
+ * rest, and no timeout covers that wait.
+ */
+final class PostgreSqlStatements extends RowStatements {
+
+  /** Applies until the end of the statement, so it is safe behind PgBouncer. */
+  private static final String BRIEF_WAIT = "set_config('lock_timeout', '250ms', true) IS NOT NULL";
+
+  private static final String DELETE = "DELETE FROM supervised_entry WHERE id = ANY (?::text[])"
+      + " AND id || newness = ANY (?::text[]) AND " + BRIEF_WAIT;
+
+  /** Adds to an upsert the terms of the rows that it writes. A term that is already stored is not written. */
+  private static final String WITH_TERMS = "WITH written AS (%s RETURNING id),"
+      + " wanted AS (SELECT * FROM unnest(?::text[], ?::bytea[], ?::bytea[], ?::text[]) t (state_id, term, entity_id, entry_id)),"
+      + " obsolete AS (DELETE FROM supervised_index"
+      + " WHERE state_id = ANY (ARRAY(SELECT id FROM written WHERE id = ANY (?::text[])))"
+      + " AND (state_id::text, term) NOT IN (SELECT state_id, term FROM wanted)),"
+      + " missing AS (INSERT INTO supervised_index (state_id, term, entity_id, entry_id)"
+      + " SELECT * FROM wanted WHERE state_id IN (SELECT id FROM written) ON CONFLICT (state_id, term) DO NOTHING)"
+      + " SELECT COUNT(*) FROM written";
+
+  /** The column xmax names the transaction that has locked a row. */
+  private static final String END_SESSION = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+      + " WHERE usename = session_user AND wait_event = 'ClientRead'"
+      + " AND backend_xid = (SELECT xmax FROM supervised_entry WHERE id = ?)";
+
+  PostgreSqlStatements(EntryTable table, Connection connection) {
+    super(table, connection);
+  }
+
+  @Override
+  boolean write(List<Row> rows, Map<String, String> expected) throws SQLException {
+    Sql upsert = upsert(rows, expected);
+    return execute(upsert.text(), upsert.values()) == rows.size();
+  }
+
+  @Override
+  boolean writeWithTerms(List<Row> rows, Map<String, String> expected) throws SQLException {
+    List<Row> changed = rows.stream().filter(Row::changesTerms).toList();
+    List<String> states = new ArrayList<>();
+    List<String> entries = new ArrayList<>();
+    List<byte[]> terms = new ArrayList<>();
+    List<byte[]> ids = new ArrayList<>();
+    for (Row row : changed) {
+      StateTerms state = requireNonNull(row.terms());
+      for (String term : state.terms()) {
+        states.add(row.id());
+        entries.add(state.entryId());
+        terms.add(StateTerms.bytes(term));
+        ids.add(StateTerms.bytes(state.idKey()));
+      }
+    }
+    Sql upsert = upsert(rows, expected);
+    List<Object> values = new ArrayList<>(upsert.values());
+    values.addAll(List.<Object>of(
+        states.toArray(String[]::new),
+        terms.toArray(byte[][]::new),
+        ids.toArray(byte[][]::new),
+        entries.toArray(String[]::new),
+        array(changed, Row::id)));
+    try (PreparedStatement statement =
+            connection.prepareStatement(WITH_TERMS.formatted(upsert.text()));
+        ResultSet written = bind(statement, values).executeQuery()) {
+      return written.next() && written.getInt(1) == rows.size();
+    }
+  }
+
+  /** Unlike a join, this statement always uses the primary key, and locks the rows in the given order. */
+  private Sql upsert(List<Row> rows, Map<String, String> expected) {
+    List<Column> columns = table.columns();
+    List<List<@Nullable Object>> cells =
+        rows.stream().map(row -> table.values(row, columns)).toList();
+    List<Object> values = new ArrayList<>(List.of(
+        table.origin().cluster(),
+        array(rows, Row::id),
+        array(rows, row -> expected.getOrDefault(row.id(), ""))));
+    StringBuilder arrays = new StringBuilder("?::text[], ?::text[]");
+    for (int i = 0; i < columns.size(); i++) {
+      int type = columns.get(i).type();
+      @Nullable
+      Object[] array = type == Types.VARBINARY ? new byte[rows.size()][] : new String[rows.size()];
+      for (int row = 0; row < array.length; row++) {
+        Object value = cells.get(row).get(i);
+        array[row] = value instanceof Number ? value.toString() : value;
+      }
+      values.add(array);
+      arrays.append(
+          switch (type) {
+            case Types.VARBINARY -> ", ?::bytea[]";
+            case Types.VARCHAR -> ", ?::text[]";
+            default -> ", ?::text[]::bigint[]";
+          });
+    }
+    values.add(array(rows, row -> row.id() + expected.getOrDefault(row.id(), "")));
+    String names = EntryTable.join(columns, "%1$s");
+    String sql = "INSERT INTO supervised_entry AS e (id, cluster_name, " + names + ")"
+        + " SELECT id, ?, " + names + " FROM unnest(" + arrays + ") v (id, expected, " + names + ")"
+        + " WHERE " + BRIEF_WAIT
+        + " AND (v.expected = '' OR (SELECT true FROM supervised_entry s WHERE s.id = v.id))"
+        + " ON CONFLICT (id) DO UPDATE SET " + EntryTable.join(columns, "%1$s = excluded.%1$s")
+        + " WHERE e.id || e.newness = ANY (?::text[])";
+    return new Sql(sql, values);
+  }
+
+  @Override
+  boolean delete(List<Row> rows, Map<String, String> expected) throws SQLException {
+    List<Object> values =
+        List.of(array(rows, Row::id), array(rows, row -> row.id() + expected.get(row.id())));
+    return execute(DELETE, values) == rows.size();
+  }
+
+  private static String[] array(List<Row> rows, Function<Row, String> column) {
+    return rows.stream().map(column).toArray(String[]::new);
+  }
+
+  @Override
+  boolean isLockTimeout(SQLException failure) {
+    return "55P03".equals(failure.getSQLState());
+  }
+
+  @Override
+  boolean endLockingSession(Row row) throws SQLException {
+    try (PreparedStatement query = connection.prepareStatement(END_SESSION)) {
+      query.setString(1, row.id());
+      try (ResultSet ended = query.executeQuery()) {
+        return ended.next() && ended.getBoolean(1);
+      }
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.supervised.engine.registry.store.table;
+
+import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.registry.log.RegistryLog;
+import io.supervised.engine.registry.log.StoreLog;
+import io.supervised.engine.registry.store.backend.FailureText;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Runs queries one at a time, so that any number of callers takes one connection. The queries run on a thread of the lane: a caller that is
+ * interrupted only stops waiting, and aborts no connection. The thread ends when the lane is idle. Thread-safe.
+ */
+final class QueryLane {
+
+  private static final long IDLE_MILLIS = 200;
+
+  private final ThreadPoolExecutor thread;
+  private final Duration patience;
+  private final Map<String, CompletableFuture<Long>> waitingCounts = new ConcurrentHashMap<>();
+
+  /** {@code patience} limits the wait of a caller, including that for the queries before its own. */
+  QueryLane(String threadName, Duration patience) {
+    this.patience = patience;
+    this.thread = new ThreadPoolExecutor(
+        0,
+        1,
+        IDLE_MILLIS,
+        TimeUnit.MILLISECONDS,
+        new LinkedBlockingQueue<>(),
+        task -> DaemonThreads.create(task, threadName));
+  }
+
+  /** @throws IllegalStateException if the query fails or is late, or if this thread is interrupted */
+  <V> V call(Callable<V> query) {
+    Future<V> result = thread.submit(query);
+    try {
+      return await(result);
+    } finally {
+      result.cancel(false);
+    }
+  }
+
+  /** As {@link #call}, but callers with the same key share a query that has not begun yet. */
+  long count(String key, Callable<Long> query) {
+    CompletableFuture<Long> own = new CompletableFuture<>();
+    CompletableFuture<Long> waiting = waitingCounts.putIfAbsent(key, own);
+    if (waiting != null) {
+      return await(waiting);
+    }
+    thread.execute(() -> {
+      waitingCounts.remove(key); // a later caller must not get a count from before it asked
+      try {
+        own.complete(query.call());
+      } catch (Exception | Error failed) {
+        own.completeExceptionally(failed);
+      }
+    });
+    return await(own);
+  }
+
+  private <V> V await(Future<V> result) {
+    try {
+      return result.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(RegistryLog.LOG.queryInterrupted());
+    } catch (TimeoutException late) {
+      throw StoreLog.LOG.notQueried(StoreLog.LOG.queriesQueued(Durations.format(patience)));
+    } catch (ExecutionException failed) {
+      throw StoreLog.LOG.notQueried(
+          FailureText.of(failed.getCause() == null ? failed : failed.getCause()));
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.supervised.engine.registry.store.table;
+
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.table.EntryTable.Row;
+import java.io.UncheckedIOException;
+import java.sql.Types;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the indexed columns of a row from its entry. The values are stored format.
+ *
+ * <p>Release 95a146de writes rows without these columns. The row of a child therefore repeats the newness for which they were derived, so that
+ * {@link #STALE} finds it.
+ */
+final class RowIndex {
+
+  /** The status of a row that every full restart loads. */
+  static final int RESIDENT = 0;
+
+  /** The status of the entry of a passivated child. Its {@code round_no} is null if the child is placed, and therefore loaded. */
+  static final int PASSIVATED = 1;
+
+  /** The status of a state or a page of receipts, which is only ever read by its key. */
+  static final int DEPENDENT = 2;
+
+  static final String STALE = "(status IS NULL OR indexed_newness <> newness)";
+
+  record Column(String name, int type) {}
+
+  static final List<Column> COLUMNS = List.of(
+      new Column("status", Types.INTEGER),
+      new Column("segment_no", Types.INTEGER),
+      new Column("indexed_newness", Types.VARCHAR),
+      new Column("bean_hash", Types.VARCHAR),
+      new Column("supervisor_hash", Types.VARCHAR),
+      new Column("type_hash", Types.VARCHAR),
+      new Column("due_at", Types.BIGINT),
+      new Column("round_no", Types.BIGINT));
+
+  private static final int HASH_LENGTH = 16;
+  private static final char SUPERVISOR_END = ':';
+  private static final char TYPE_END = '/';
+
+  private RowIndex() {}
+
+  /** The values of {@link #COLUMNS}. */
+  static List<@Nullable Object> values(Row row, int segment) {
+    String key = row.change().key();
+    ChildEntry entry = decode(row.change()).orElse(null);
+    if (RegistryKey.isState(key)) {
+      StateTerms terms = row.terms();
+      return terms == null || terms.type() == null
+          ? unnamed(isDependent(key, entry) ? DEPENDENT : RESIDENT, segment, null)
+          : Arrays.asList(
+              DEPENDENT, segment, null, terms.type(), terms.definition(), null, null, null);
+    } else if (entry == null
+        || !(entry.isPassivated() || entry.desired() instanceof DesiredState.Started)) {
+      return unnamed(RESIDENT, segment, row.newness());
+    }
+    boolean passivated = entry.isPassivated();
+    boolean placed = RegistryKey.segment(key).isPresent();
+    long due =
+        entry.history().ticks().isEmpty() && entry.parked() == 0 ? entry.work().due() : 0;
+    return Arrays.asList(
+        passivated ? PASSIVATED : RESIDENT,
+        segment,
+        row.newness(),
+        entry.storedSpec().map(spec -> hash(spec.bean())).orElse(null),
+        hashThrough(SUPERVISOR_END, RegistryKey.name(key)),
+        placed ? null : hashThrough(TYPE_END, key),
+        !passivated || due == PendingWork.NEVER ? null : due,
+        !passivated || placed ? null : entry.written().grant().round());
+  }
+
+  /** Whether a state has the status {@link #DEPENDENT}. The states of declared children and the nodes' own records have no start operation. */
+  static boolean isDependent(String key, @Nullable ChildEntry entry) {
+    return RegistryKey.isPage(key)
+        || (entry != null
+            && entry.desired() instanceof DesiredState.SavedState saved
+            && !saved.startId().equals(DesiredState.NO_OPERATION));
+  }
+
+  /** As {@link StateTerms#type}, for a name or the prefix of a type. */
+  static String typeHash(String name) {
+    return Objects.requireNonNullElse(hashThrough(TYPE_END, name), "-");
+  }
+
+  private static List<@Nullable Object> unnamed(int status, int segment, @Nullable String newness) {
+    return Arrays.asList(status, segment, newness, null, null, null, null, null);
+  }
+
+  /** The condition for the children of some beans; empty without beans. A hash is hexadecimal, and therefore safe as a literal. */
+  static String ofBeans(Collection<String> beans) {
+    return beans.isEmpty()
+        ? ""
+        : beans.stream()
+            .map(RowIndex::hash)
+            .collect(Collectors.joining("', '", " AND bean_hash IN ('", "')"));
+  }
+
+  /** The condition for the names of a supervisor; empty if the prefix names none. */
+  static String ofSupervisor(String prefix) {
+    String hash = hashThrough(SUPERVISOR_END, prefix);
+    return hash == null ? "" : " AND supervisor_hash = '" + hash + "'";
+  }
+
+  /** The condition for the entities with a prefix, except for placed ones. */
+  static String ofType(String prefix) {
+    return ofSupervisor(prefix) + " AND type_hash = '" + hashThrough(TYPE_END, prefix) + "'";
+  }
+
+  private static @Nullable String hashThrough(char separator, String name) {
+    int end = name.indexOf(separator);
+    return end < 0 ? null : hash(name.substring(0, end + 1));
+  }
+
+  /** A hash, since a name has no maximum length, and databases differ in which names they treat as equal. */
+  private static String hash(String name) {
+    return EntryTable.sha256(name).substring(0, HASH_LENGTH);
+  }
+
+  static Optional<ChildEntry> decode(EntryChange change) {
+    try {
+      return EntryCodec.read(change.key(), change.entry());
+    } catch (UncheckedIOException damaged) { // it stays resident, and its reader reports it
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.supervised.engine.registry.store.table;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.log.StoreLog;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.table.EntryTable.Row;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Direct access to single rows, for children whose state is written in the application's transaction. No exception contains state. Thread-safe. */
+public final class TransactionalRows {
+
+  private final Supplier<DataSource> dataSource;
+  private final EntryTable table;
+  private final TransactionRunner transactions;
+  private final Duration limit;
+
+  TransactionalRows(Supplier<DataSource> dataSource, EntryTable table, Duration limit) {
+    this.dataSource = dataSource;
+    this.table = table;
+    this.transactions = new TransactionRunner(dataSource, EntryTable.DEFINITION);
+    this.limit = limit;
+  }
+
+  /** Reads the committed entry of a key, outside the caller's transaction; null if there is none. */
+  public byte @Nullable [] read(String key) throws SQLException {
+    return inOwnTransaction(connection -> table.entry(connection, key)).orElse(null);
+  }
+
+  /**
+   * Replaces an entry if the row has the expected version, outside the caller's transaction. Waits briefly for a transaction that has
+   * locked the row. On PostgreSQL and MariaDB, then ends its session, because a frozen previous owner would never release the lock.
+   *
+   * @param expected null if there must be no row
+   * @throws SQLException if the outcome is unknown
+   */
+  public boolean replace(String key, byte @Nullable [] expected, byte[] entry) throws SQLException {
+    Row row = row(key, entry);
+    return inOwnTransaction(connection -> {
+      RowStatements statements = RowStatements.own(table, connection);
+      while (true) { // until the time limit aborts the connection
+        try {
+          return statements.claim(row, expected == null ? null : EntryCodec.newness(expected));
+        } catch (SQLException failed) {
+          if (!statements.isLockTimeout(failed) || Thread.currentThread().isInterrupted()) {
+            throw failed;
+          } else if (statements.endLockingSession(row)) {
+            StoreLog.LOG.sessionEnded(row.change().child());
+          }
+        }
+      }
+    });
+  }
+
+  /**
+   * Replaces an older entry within the transaction of the calling thread, and does not commit.
+   *
+   * @return false if the row is missing or not older
+   * @throws SQLException also if the connection is not enlisted in a transaction
+   */
+  public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
+    Row row = row(key, entry);
+    try (Connection connection = dataSource.get().getConnection()) {
+      if (!isEnlisted(connection)) {
+        throw new SQLException(StoreLog.LOG.notEnlisted());
+      }
+      boolean updated = RowStatements.of(table, connection).updateInTransaction(row);
+      if (updated && row.changesTerms()) {
+        StateTerms.write(connection, Map.of(row.id(), requireNonNull(row.terms())), id -> true);
+      }
+      return updated;
+    } catch (SQLException failed) {
+      throw withoutState(failed);
+    }
+  }
+
+  private Row row(String key, byte[] entry) {
+    Row row = table.row(EntryChange.write(key, entry));
+    return table.terms().map(terms -> terms.attach(row, null)).orElse(row);
+  }
+
+  /**
+   * Open Liberty reports auto-commit even for an enlisted connection. JDBC forbids enabling it within a distributed transaction, whereas the
+   * call changes nothing on a connection that really commits each statement.
+   */
+  private static boolean isEnlisted(Connection connection) throws SQLException {
+    if (!connection.getAutoCommit()) {
+      return true;
+    }
+    try {
+      connection.setAutoCommit(true);
+      return false;
+    } catch (SQLException withinTransaction) {
+      return true;
+    }
+  }
+
+  private <V> V inOwnTransaction(TransactionRunner.Work<V> work) throws SQLException {
+    try {
+      return transactions.withoutSetup(limit, work);
+    } catch (Exception failed) {
+      if (failed instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw withoutState(failed);
+    }
+  }
+
+  private static SQLException withoutState(Exception failed) {
+    return new SQLException(
+        SqlErrors.describe(failed), failed instanceof SQLException sql ? sql.getSQLState() : null);
+  }
+}

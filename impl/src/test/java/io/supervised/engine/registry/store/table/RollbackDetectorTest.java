@@ -1,0 +1,134 @@
+package io.supervised.engine.registry.store.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.store.TableCopy;
+import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.Origin;
+import io.supervised.engine.registry.store.backend.StoreBackend;
+import io.supervised.engine.registry.store.backend.StoreLocation;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node detects every loss of commits that it relies on, and reports none that did not happen. */
+class RollbackDetectorTest {
+
+  private static final byte[] OLD = TestFrames.running(9);
+  private static final byte[] NEW = TestFrames.running(10);
+
+  private final TestDatabase database = new TestDatabase();
+  private final Map<String, byte[]> memory = new HashMap<>();
+  private final StoreBackend a = open().backend();
+  private final StoreBackend b = open().backend();
+
+  @AfterEach
+  void close() throws SQLException {
+    database.close();
+  }
+
+  @Test
+  void the_loss_of_the_very_last_commit_is_detected_once() throws Exception {
+    write(a, "cart", OLD);
+    assertThat(detects(a)).isFalse();
+    TableCopy copy = new TableCopy(database.source());
+    write(a, "cart", NEW);
+    copy.promote();
+    write(a, "bill", NEW);
+    assertThat(detects(a)).isTrue();
+    assertThat(detects(a)).isFalse();
+  }
+
+  @Test
+  void a_loss_is_detected_although_the_next_write_has_replaced_the_row() throws Exception {
+    TableCopy copy = new TableCopy(database.source());
+    write(a, "cart", OLD);
+    copy.promote();
+    write(a, "cart", NEW);
+    assertThat(detects(a)).isTrue();
+  }
+
+  @Test
+  void the_stamps_of_another_node_do_not_hide_a_loss() throws Exception {
+    TableCopy copy = new TableCopy(database.source());
+    write(a, "cart", OLD);
+    assertThat(detects(a)).isFalse();
+    copy.promote();
+    for (int grant = 1; grant < 5; grant++) {
+      write(b, "bill", TestFrames.running(grant));
+      assertThat(detects(b)).isFalse();
+    }
+    assertThat(detects(a)).isTrue();
+  }
+
+  @Test
+  void a_survivor_detects_the_loss_of_the_last_row_of_a_dead_node() throws Exception {
+    TableCopy copy = new TableCopy(database.source());
+    write(a, "cart", OLD);
+    b.synchronize(memory::forEach, missing -> {});
+    assertThat(detects(b)).isFalse();
+    copy.promote();
+    assertThat(detects(b)).isTrue();
+  }
+
+  @Test
+  void a_lost_deletion_is_repeated_or_detected() throws Exception {
+    write(a, "cart", OLD);
+    write(a, "bill", OLD);
+    assertThat(detects(a)).isFalse();
+    TableCopy copy = new TableCopy(database.source());
+    remove(a, "cart");
+    copy.promote();
+    a.checkForLoss(memory::get);
+    assertThat(open().entries()).containsOnlyKeys("bill");
+
+    copy = new TableCopy(database.source());
+    remove(a, "bill");
+    assertThat(detects(a)).isFalse();
+    copy.promote();
+    assertThat(detects(a)).isTrue();
+  }
+
+  @Test
+  void neither_newer_rows_nor_purges_nor_many_restarts_of_other_nodes_are_a_loss()
+      throws Exception {
+    write(a, "cart", OLD);
+    write(a, "bill", OLD);
+    write(b, "cart", NEW);
+    remove(b, "bill");
+    assertThat(detects(a)).isFalse();
+    for (int restart = 0; restart < 70; restart++) {
+      open();
+    }
+    write(a, "bill", NEW);
+    assertThat(detects(a)).isFalse();
+    assertThat(detects(b)).isFalse();
+  }
+
+  private boolean detects(StoreBackend node) throws Exception {
+    node.checkForLoss(memory::get);
+    return node.hasRolledBack();
+  }
+
+  private void write(StoreBackend node, String key, byte[] entry) throws Exception {
+    memory.put(key, entry);
+    node.write(List.of(EntryChange.write(key, entry)));
+  }
+
+  private void remove(StoreBackend node, String key) throws Exception {
+    node.write(List.of(new EntryChange(key, memory.remove(key), true)));
+  }
+
+  private StoreLocation.Opened open() {
+    return new DatabaseLocation(database::source, new Origin("shop", 64))
+        .open("node", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
+  }
+}
