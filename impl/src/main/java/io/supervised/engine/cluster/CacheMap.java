@@ -319,7 +319,7 @@ public final class CacheMap implements ImportTarget {
 
   @Override
   public void forEachIn(int segment, BiConsumer<String, byte[]> action) {
-    if (replicated) {
+    if (replicated && topology().isSegmentReadOwner(segment)) {
       readLocal(segment, action);
     } else {
       ownCopy(segment)

@@ -208,6 +208,7 @@ public final class Cluster {
    */
   public ImportTarget startData(
       ClusterEvents events, DirectWrites.Members members, Scheduler scheduler, Executor senders) {
+    grid().decideRejoinsBy(events::verdict);
     FallbackCounter repeated = new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
     DirectWrites direct = grid()
         .channel()
@@ -217,13 +218,13 @@ public final class Cluster {
                 gridAddress(), members, frames, scheduler, senders, repeated::count));
     directWrites = Optional.of(direct);
     try {
-      return startCache(events, direct);
+      return startCache(events, direct, senders);
     } catch (LinkageError changed) {
       throw LibraryCheck.detect().incompatible(changed);
     }
   }
 
-  private ImportTarget startCache(ClusterEvents events, DirectWrites direct) {
+  private ImportTarget startCache(ClusterEvents events, DirectWrites direct, Executor senders) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
     ImportTarget map = new CacheMap(cache, !options.distributed(), options.store(), direct);
@@ -236,7 +237,12 @@ public final class Cluster {
       tracked.attach(new DistributedCache(cache, map));
     });
     catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
-    new ContainerReplica(cache, options.store(), direct).attach();
+    ContainerReplica replica = new ContainerReplica(cache, options.store(), direct);
+    replica.attach();
+    if (!options
+        .distributed()) { // the replicas of a partitioned registry retain their copies themselves
+      new DisplacedCopy(cache, replica, map, events::verdict, senders).attach();
+    }
     HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), events);
     cache.addListener(listener);
     listener.reportTopology();

@@ -70,6 +70,14 @@ public final class DistributedCache implements PartitionedCache {
 
   @Override
   public Map<String, byte[]> entries(int segment) {
+    return copyOf(container, evicting, segment);
+  }
+
+  /** Copies the entries of a segment without loading the evicted ones. */
+  static Map<String, byte[]> copyOf(
+      InternalDataContainer<Object, Object> container,
+      Optional<EvictingContainer> evicting,
+      int segment) {
     if (evicting.isPresent()) {
       return evicting.get().snapshot(segment);
     }

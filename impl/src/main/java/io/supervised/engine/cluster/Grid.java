@@ -2,6 +2,8 @@ package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
+import io.supervised.engine.core.RejoinRule.Verdict;
+import java.util.function.Supplier;
 import org.infinispan.Cache;
 
 /** The data grid of a node: either its own or the application's. */
@@ -19,6 +21,9 @@ public interface Grid {
 
   /** Starts the cache of the children's states. */
   Cache<String, byte[]> start();
+
+  /** Sets the source of what this node knows when partitions meet. The application's data grid always merges them. */
+  default void decideRejoinsBy(Supplier<Verdict> source) {}
 
   /** The number of entries that this node holds, also while {@link #start} receives them. Thread-safe. */
   int localEntries();

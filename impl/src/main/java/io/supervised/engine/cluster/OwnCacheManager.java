@@ -6,6 +6,7 @@ import io.supervised.engine.cluster.patch.GridEventLogger;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import io.supervised.engine.cluster.patch.MergeStrategy;
 import io.supervised.engine.cluster.patch.MergedWrites;
+import io.supervised.engine.core.RejoinRule.Verdict;
 import io.supervised.engine.registry.store.Store;
 import java.util.List;
 import java.util.Properties;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.infinispan.Cache;
@@ -59,11 +61,17 @@ final class OwnCacheManager {
   private final ConflictResolutionRetrier resolution;
   private volatile @Nullable Cache<String, byte[]> started;
 
-  OwnCacheManager(ClusterOptions options, String node, JChannel channel, ClassLoader loader) {
+  OwnCacheManager(
+      ClusterOptions options,
+      String node,
+      JChannel channel,
+      ClassLoader loader,
+      Supplier<Verdict> verdicts) {
     this.options = options;
     this.manager =
         new DefaultCacheManager(globalConfiguration(options, node, channel, loader), false);
-    this.resolution = MergeStrategy.install(GlobalComponentRegistry.of(manager), CHILDREN);
+    this.resolution = MergeStrategy.install(
+        GlobalComponentRegistry.of(manager), CHILDREN, () -> verdicts.get().joinEmpty());
   }
 
   /** Connects the channel without starting the node's cache. */

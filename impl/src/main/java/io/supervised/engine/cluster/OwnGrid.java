@@ -8,6 +8,8 @@ import io.supervised.engine.cluster.patch.DiscardedRequestRetrier;
 import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.core.RejoinRule.Verdict;
+import java.util.function.Supplier;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 
@@ -17,6 +19,7 @@ final class OwnGrid implements Grid {
   private final ClusterOptions options;
   private final GroupChannel channel;
   private final OwnCacheManager caches;
+  private volatile Supplier<Verdict> verdicts = () -> Verdict.MERGE_ALL;
 
   OwnGrid(
       ClusterOptions options,
@@ -27,8 +30,9 @@ final class OwnGrid implements Grid {
       throws Exception {
     this.options = options;
     this.channel = new GroupChannel(stack, name, sockets);
-    this.caches = new OwnCacheManager(options, name, channel.raw(), loader);
-    channel.setMergePolicy(new MergeCoordinatorPolicy(channel::self, caches::holders));
+    this.caches = new OwnCacheManager(options, name, channel.raw(), loader, () -> verdicts.get());
+    channel.setMergePolicy(
+        new MergeCoordinatorPolicy(channel::self, caches::holders, () -> verdicts.get()));
   }
 
   @Override
@@ -52,6 +56,11 @@ final class OwnGrid implements Grid {
         cache.getAdvancedCache(),
         channel.raw().getProtocolStack().findProtocol(GridMembership.class));
     return cache;
+  }
+
+  @Override
+  public void decideRejoinsBy(Supplier<Verdict> source) {
+    verdicts = source;
   }
 
   @Override

@@ -10,10 +10,8 @@ import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
 import io.supervised.engine.core.Input.Tick;
-import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.Lifecycle.Stage;
 import io.supervised.engine.node.log.EngineLog;
@@ -51,6 +49,7 @@ public final class Node {
   final NodeWiring parts;
 
   private final NodeMonitor monitor;
+  private final GridObserver grid;
   private final StartProgress progress;
   private final ShutdownConsole console = new ShutdownConsole();
 
@@ -61,6 +60,8 @@ public final class Node {
     this.progress = progress;
     this.monitor = new NodeMonitor(parts);
     this.parts = parts;
+    this.grid = new GridObserver(parts);
+    parts.lifecycle.reportsOne(grid::problem);
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);
@@ -177,7 +178,7 @@ public final class Node {
         new JoinSequence(parts.name, parts.configuration, parts.loop, parts.connections.cluster());
     progress.begin("checking that the nodes share their databases");
     joining.proveDatabases(parts.connections.proof());
-    RegistryStartup data = new RegistryStartup(parts, this::gridChanged, progress);
+    RegistryStartup data = new RegistryStartup(parts, grid, progress);
     data.restore();
     CompletableFuture<Void> joined = new CompletableFuture<>();
     parts.loop.start(
@@ -209,17 +210,13 @@ public final class Node {
   }
 
   private void onState(State state) {
+    grid.onState(state);
     parts.knownNodes.update(state);
     parts.routeHistory.update(state);
     // without a history too, departures must be tracked to distinguish a shutdown from a failure
     parts.historySync.ifPresentOrElse(
         historySync -> historySync.onState(state),
         () -> parts.connections.departures().pollNewlyLeaving(state));
-  }
-
-  private void gridChanged(Placement hash, GridView grid) {
-    parts.placement.gridChanged(hash, grid);
-    parts.segments.maintenance().gridChanged(grid);
   }
 
   /** Waits for the placement and the routing table, so that they are known before the first query. */

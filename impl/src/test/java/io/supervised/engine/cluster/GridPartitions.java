@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Set;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.jgroups.JChannel;
 import org.jgroups.View;
@@ -29,6 +30,15 @@ public final class GridPartitions {
         .atMost(SOON)
         .untilAsserted(() -> assertThat(grids)
             .allSatisfy(grid -> assertThat(grid.newest().view().members()).hasSize(1)));
+  }
+
+  /** Cuts one grid off, while the others stay together. The first of those must be their coordinator. */
+  public static void cutOff(TestGrid grid, List<TestGrid> others) throws Exception {
+    silence(stack(grid));
+    isolate(grid);
+    others.get(0).channel().suspect(Set.of(grid.channel().self()));
+    awaitCommonTopology(others);
+    awaitCommonTopology(List.of(grid));
   }
 
   /** Discards all messages of a node, whose connections stay open. */

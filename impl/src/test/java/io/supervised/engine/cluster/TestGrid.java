@@ -12,6 +12,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
+import io.supervised.engine.core.RejoinRule.Verdict;
 import io.supervised.engine.registry.replica.DirectWrites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,6 +43,9 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   private final Cache<String, byte[]> cache;
   private final Member member;
 
+  /** What this node tells its data grid when partitions meet. */
+  public volatile Verdict verdict = Verdict.MERGE_ALL;
+
   public TestGrid(NodePorts endpoint, List<NodePorts> endpoints, boolean distributed)
       throws Exception {
     this(
@@ -60,6 +64,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
     String name = discovery.nameAt(endpoint);
     ClusterOptions options = configured.apply(options(discovery));
     grid = connected(options, endpoint, name);
+    grid.decideRejoinsBy(() -> verdict);
     cache = grid.start();
     member = member(name, endpoint, grid.channel().self());
     HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), this);
@@ -111,17 +116,18 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
 
   public static CacheMap map(Cache<String, byte[]> cache) {
     boolean replicated = !cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
-    return new CacheMap(
-        cache,
-        replicated,
-        Optional.empty(),
-        new DirectWrites(
-            UUID.randomUUID(),
-            new DirectWrites.Members(() -> FormatGate.BASELINE, Set::of),
-            (to, frame) -> false,
-            (millis, task) -> {},
-            Runnable::run,
-            () -> {}));
+    return new CacheMap(cache, replicated, Optional.empty(), refusedWrites());
+  }
+
+  /** Direct writes that never start. */
+  static DirectWrites refusedWrites() {
+    return new DirectWrites(
+        UUID.randomUUID(),
+        new DirectWrites.Members(() -> FormatGate.BASELINE, Set::of),
+        (to, frame) -> false,
+        (millis, task) -> {},
+        Runnable::run,
+        () -> {});
   }
 
   public Member member() {

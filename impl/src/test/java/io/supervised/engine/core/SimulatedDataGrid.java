@@ -1,6 +1,8 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.RejoinRule.Verdict;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates the registry in the data grid. Every process has a copy, and writes go to the members of the writer's view. Each
- * partition continues independently, and in a merge the entry with the higher version wins. Every process installs a view at
+ * partition continues independently, and in a merge the entry with the higher version wins, unless the {@link RejoinRule} lets a node return as an empty member. Every process installs a view at
  * its own time.
  *
  * <p>Users start and stop names at their holders. Holders also touch entries by themselves, as when they count a restart: they
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedDataGrid {
 
   private static final int NAMES = 6;
+  private static final int MAX_TRANSFER_MILLIS = 400;
 
   private final World world;
   private final int delay;
@@ -93,7 +96,14 @@ final class SimulatedDataGrid {
     private long view;
     private Set<SimulatedProcess> members = Set.of();
     private long sequence;
+    private final RejoinRule rejoins = new RejoinRule();
+
+    /** Set while it returns as an empty member. */
+    private @Nullable Transfer transfer;
   }
+
+  /** A state transfer to a returning node, which keeps its previous entries meanwhile. */
+  private record Transfer(Replica kept, Verdict verdict, Set<SimulatedProcess> sources) {}
 
   /**
    * An entry whose write was acknowledged to the user.
@@ -153,11 +163,18 @@ final class SimulatedDataGrid {
   }
 
   void died(SimulatedProcess process) {
-    disks.put(process.host(), Map.copyOf(of(process).entries));
+    Replica replica = of(process);
+    Transfer transfer = replica.transfer;
+    if (transfer != null) { // its journal still has the previous entries
+      replica.transfer = null;
+      merge(transfer.kept(), replica);
+    }
+    disks.put(process.host(), Map.copyOf(replica.entries));
   }
 
   private void scheduleNextRound() {
     world.after(20 + world.random.nextInt(20), () -> {
+      world.living().forEach(process -> of(process).rejoins.observe(process.state()));
       updateViews();
       if (world.random.nextInt(2) == 0) {
         useOnce();
@@ -182,10 +199,71 @@ final class SimulatedDataGrid {
       boolean changed = group.stream().anyMatch(member -> !of(member).members.equals(group));
       if (changed) {
         long number = ++views;
+        displaceReturning(group);
         group.forEach(member -> world.after(
             delay + world.random.nextInt(slowest), () -> install(member, number, group)));
       }
     }
+  }
+
+  /** Empties the other processes of a new group, if one partition knows that it needs none of their entries. */
+  private void displaceReturning(Set<SimulatedProcess> group) {
+    for (SimulatedProcess coordinator : group) {
+      Set<SimulatedProcess> sources = new LinkedHashSet<>(of(coordinator).members);
+      sources.retainAll(group);
+      List<SimulatedProcess> others =
+          group.stream().filter(other -> !sources.contains(other)).toList();
+      if (of(coordinator).transfer == null
+          && sources.contains(coordinator)
+          && verdictOf(coordinator).joinEmpty().containsAll(addresses(others))) {
+        sources.removeIf(source -> of(source).transfer != null);
+        others.forEach(returning -> displace(returning, sources));
+        return;
+      }
+    }
+  }
+
+  private Verdict verdictOf(SimulatedProcess process) {
+    return of(process).rejoins.verdict(process.stateNow());
+  }
+
+  private static List<UUID> addresses(Collection<SimulatedProcess> processes) {
+    return processes.stream().map(process -> process.state().self().data()).toList();
+  }
+
+  private void displace(SimulatedProcess process, Set<SimulatedProcess> sources) {
+    Replica replica = of(process);
+    if (replica.transfer == null) {
+      world.trace(process + " returns empty to " + sources);
+      Transfer transfer = new Transfer(new Replica(), verdictOf(process), sources);
+      merge(replica, transfer.kept());
+      replica.entries.clear();
+      replica.transfer = transfer;
+      world.after(
+          delay + slowest + (int) (views * 97 % MAX_TRANSFER_MILLIS),
+          () -> endTransfer(process, transfer));
+    }
+  }
+
+  private void endTransfer(SimulatedProcess process, @Nullable Transfer transfer) {
+    Replica replica = of(process);
+    if (transfer == null || !transfer.equals(replica.transfer)) {
+      return;
+    }
+    List<SimulatedProcess> reached = world.living().stream()
+        .filter(other -> transfer.sources().contains(other)
+            && of(other).transfer == null
+            && world.network.areConnected(process, other))
+        .toList();
+    replica.transfer = null;
+    reached.forEach(source -> merge(of(source), replica));
+    if (transfer.verdict().needsOwnCopy(addresses(transfer.sources()), addresses(reached))) {
+      world.trace(process + " restores its copy");
+      merge(transfer.kept(), replica);
+    }
+    replica.members.stream()
+        .filter(other -> other.isAlive() && world.network.areConnected(process, other))
+        .forEach(other -> merge(replica, of(other)));
   }
 
   private void install(SimulatedProcess process, long number, Set<SimulatedProcess> group) {
@@ -220,7 +298,11 @@ final class SimulatedDataGrid {
     }
   }
 
+  /** A returning node receives nothing before the end of its transfer. */
   private static void merge(Replica from, Replica to) {
+    if (to.transfer != null) {
+      return;
+    }
     from.entries.forEach((name, entry) -> {
       if (entry.isNewerThan(to.entries.get(name))) {
         to.entries.put(name, entry);
@@ -240,7 +322,7 @@ final class SimulatedDataGrid {
     }
     SimulatedProcess holder = living.get(world.random.nextInt(living.size()));
     holder.whenRunning(() -> {
-      if (!WriteRule.mayWrite(holder.stateNow(), segment)) {
+      if (!WriteRule.mayWrite(holder.stateNow(), segment) || of(holder).transfer != null) {
         return;
       }
       Replica replica = of(holder);
@@ -336,6 +418,7 @@ final class SimulatedDataGrid {
 
   /** Checks that no acknowledged operation is undone while a copy of it survives. */
   void check() {
+    world.living().forEach(process -> endTransfer(process, of(process).transfer));
     for (Acknowledged done : acknowledged) {
       if (!isKnown(done)) {
         continue;

@@ -1,8 +1,10 @@
 package io.supervised.engine.cluster.jgroups;
 
+import io.supervised.engine.core.RejoinRule.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -14,7 +16,7 @@ import org.jgroups.protocols.pbcast.GMS.DefaultMembershipPolicy;
 /**
  * Orders the members of a merged view, the first of which becomes the coordinator. That node must hold the children's data, because
  * Infinispan resolves conflicts on the coordinator. A node that is still starting cannot do so, and would keep the data of one partition
- * unchanged.
+ * unchanged. It should also be in the partition that has continued, because only that can let the others join empty.
  *
  * <p>Can be removed once Infinispan resolves conflicts even if the cache is not running on the merge coordinator.
  */
@@ -22,6 +24,7 @@ public final class MergeCoordinatorPolicy extends DefaultMembershipPolicy {
 
   private final Supplier<UUID> self;
   private final Supplier<Set<UUID>> holders;
+  private final Supplier<Verdict> verdicts;
 
   /**
    * Creates the policy.
@@ -29,17 +32,24 @@ public final class MergeCoordinatorPolicy extends DefaultMembershipPolicy {
    * @param self this node
    * @param holders the nodes that hold the data, as far as this node knows; empty while this node has none itself
    */
-  public MergeCoordinatorPolicy(Supplier<UUID> self, Supplier<Set<UUID>> holders) {
+  public MergeCoordinatorPolicy(
+      Supplier<UUID> self, Supplier<Set<UUID>> holders, Supplier<Verdict> verdicts) {
     this.self = self;
     this.holders = holders;
+    this.verdicts = verdicts;
   }
 
   @Override
   public List<Address> getNewMembership(Collection<Collection<Address>> partitions) {
-    Set<UUID> known = holders.get();
+    Set<UUID> known = new HashSet<>(holders.get());
+    Verdict verdict = verdicts.get();
+    boolean prefersOthers = known.isEmpty() || verdict.isBehind();
+    if (verdict.isBehind()) {
+      known.addAll(verdict.acquainted());
+    }
     return partitions.stream()
         .sorted(Comparator.<Collection<Address>, Boolean>comparing(
-                partition -> known.isEmpty() && ids(partition).contains(self.get()))
+                partition -> prefersOthers && ids(partition).contains(self.get()))
             .thenComparing(Collection::size, Comparator.reverseOrder()))
         .flatMap(Collection::stream)
         .distinct()

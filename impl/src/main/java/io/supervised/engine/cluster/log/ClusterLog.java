@@ -6,6 +6,7 @@ import io.supervised.engine.base.text.DurationText;
 import io.supervised.engine.cluster.peer.NodePorts;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.jboss.logging.BasicLogger;
@@ -133,6 +134,42 @@ public interface ClusterLog extends BasicLogger {
       value = "Merging the replicas of %s failed and is being retried; writes wait until it"
           + " succeeds. If this persists, check these nodes and the network between them")
   void mergeFailed(List<?> members, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7900,
+      value =
+          "The evicted nodes %s return to the data grid as empty members, and receive its entries by state transfer. Writes continue meanwhile")
+  void joiningEmpty(Collection<?> nodes);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7901,
+      value =
+          "This node returned to the data grid as an empty member, but the others have failed during the transfer or may lack its writes."
+              + " It has restored its previous copy of %d entries, except where it has received newer ones. Check the states that changed while it was away")
+  void copyRestored(long entries);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 7902,
+      value =
+          "%d restored entries have not reached the other nodes, so only this node has them. Keep it running, and restart the others one at a time")
+  void copyNotShared(long entries);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7903,
+      value =
+          "Comparison %d of the replicas of %s took %d ms and left %d entries to verify. Writes wait until none is left")
+  void mergeProgress(int pass, List<?> members, long millis, int differing);
+
+  @Message(
+      id = 7904,
+      value =
+          "The data grid is merging the replicas of separate partitions, and acknowledges no write until they agree."
+              + " If this persists, check the log of its coordinator and the network between the nodes")
+  String merging();
 
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noCallChannel(String reason, @Cause Throwable cause);

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.infinispan.AdvancedCache;
@@ -82,6 +83,7 @@ public final class ConflictResolutionRetrier {
     private final CacheTopology topology;
     private final Set<Address> preferred;
     private final Transport transport;
+    private final AtomicInteger passes = new AtomicInteger();
 
     /** The keys whose replicas have differed in every complete pass; null before the first. */
     private volatile @Nullable Set<Object> unresolved;
@@ -136,7 +138,7 @@ public final class ConflictResolutionRetrier {
         raiseTimeoutTo(2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
         schedule(RETRY_MILLIS);
       } else {
-        onPassCompleted(differing);
+        onPassCompleted(differing, begun);
       }
     }
 
@@ -144,12 +146,17 @@ public final class ConflictResolutionRetrier {
      * The next pass verifies the merged entries. A key that once had equal replicas can differ only by a later write, which its holder repeats
      * until it is acknowledged. Such keys do not count, or a busy cluster would never finish.
      */
-    private void onPassCompleted(Set<Object> differing) {
+    private void onPassCompleted(Set<Object> differing, long begun) {
       Set<Object> before = unresolved;
       if (before != null) {
         differing.retainAll(before);
       }
       unresolved = differing;
+      ClusterLog.LOG.mergeProgress(
+          passes.incrementAndGet(),
+          topology.getMembers(),
+          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun),
+          differing.size());
       if (!differing.isEmpty()) {
         schedule(before == null ? 0 : RETRY_MILLIS);
       } else if (current.compareAndSet(this, null)) {

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.core.RejoinRule.Verdict;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -17,9 +18,33 @@ class MergeCoordinatorPolicyTest {
   private final Address third = org.jgroups.util.UUID.randomUUID();
   private final Address fourth = org.jgroups.util.UUID.randomUUID();
 
+  private Verdict verdict = Verdict.MERGE_ALL;
+
   private MergeCoordinatorPolicy policyWithHolders(Address... holders) {
-    Set<UUID> ids = Stream.of(holders).map(ForkedFrameChannel::uuid).collect(Collectors.toSet());
-    return new MergeCoordinatorPolicy(() -> ForkedFrameChannel.uuid(self), () -> ids);
+    return new MergeCoordinatorPolicy(
+        () -> ForkedFrameChannel.uuid(self), () -> ids(holders), () -> verdict);
+  }
+
+  private static Set<UUID> ids(Address... nodes) {
+    return Stream.of(nodes).map(ForkedFrameChannel::uuid).collect(Collectors.toSet());
+  }
+
+  @Test
+  void an_evicted_node_selects_a_coordinator_that_it_knows_from_the_other_partition() {
+    verdict = new Verdict(false, Set.of(), ids(self, third), Set.of());
+
+    assertThat(policyWithHolders(self)
+            .getNewMembership(List.of(List.of(self), List.of(second, third))))
+        .containsExactly(third, self, second);
+  }
+
+  @Test
+  void the_partition_that_has_continued_coordinates_even_if_it_is_the_smaller_one() {
+    verdict = new Verdict(true, ids(second, third), ids(self, second, third), ids(second, third));
+
+    assertThat(policyWithHolders(self)
+            .getNewMembership(List.of(List.of(second, third), List.of(self))))
+        .containsExactly(self, second, third);
   }
 
   @Test

@@ -1,0 +1,147 @@
+package io.supervised.engine.cluster;
+
+import io.supervised.engine.cluster.log.ClusterLog;
+import io.supervised.engine.cluster.patch.EvictingContainer;
+import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.replica.DirectWrites;
+import io.supervised.engine.registry.replica.EntryRestorer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.infinispan.Cache;
+import org.infinispan.commons.util.IntSets;
+import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.distribution.ch.ConsistentHash;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.notifications.Listener;
+import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
+import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.remoting.transport.Address;
+
+/**
+ * Sets the copy of a replicated registry aside when this node returns as an empty member. Infinispan would leave it in place, with entries that
+ * were never acknowledged or have been purged since. The copy is dropped once the state transfer is complete, and written back if the nodes that
+ * were to transfer their entries fail first. Public for Infinispan. Thread-safe.
+ */
+@Listener
+public final class DisplacedCopy {
+
+  private final Cache<String, byte[]> cache;
+  private final InternalDataContainer<Object, Object> container;
+  private final DirectWrites.Replica replica;
+  private final ReplicatedMap map;
+  private final Supplier<Verdict> verdicts;
+  private final Executor blockingExecutor;
+
+  private final List<Map<String, byte[]>> kept = new ArrayList<>();
+  private Verdict whenDisplaced = Verdict.MERGE_ALL;
+  private List<Map<String, byte[]>> toShare = List.of();
+
+  @SuppressWarnings("unchecked") // the container holds the storage format
+  DisplacedCopy(
+      Cache<String, byte[]> cache,
+      DirectWrites.Replica replica,
+      ReplicatedMap map,
+      Supplier<Verdict> verdicts,
+      Executor blockingExecutor) {
+    this.cache = cache;
+    this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
+    this.replica = replica;
+    this.map = map;
+    this.verdicts = verdicts;
+    this.blockingExecutor = blockingExecutor;
+  }
+
+  void attach() {
+    cache.addListener(this);
+  }
+
+  @TopologyChanged
+  public synchronized void topologyChanged(TopologyChangedEvent<String, byte[]> event) {
+    if (event.isPre()) {
+      if (!kept.isEmpty() && includesThisNode(event.getReadConsistentHashAtEnd())) {
+        endTransfer(event); // before the topology is installed, so that no read misses an entry
+      }
+    } else if (includesThisNode(event.getWriteConsistentHashAtEnd())) {
+      shareWithOtherOwners(event.getWriteConsistentHashAtEnd());
+    } else {
+      setAside(event.getWriteConsistentHashAtEnd().getNumSegments());
+    }
+  }
+
+  private boolean includesThisNode(ConsistentHash owners) {
+    return owners.getMembers().contains(cache.getCacheManager().getAddress());
+  }
+
+  /** A node that has kept its lease retains its entries, because its writes in flight are still valid. */
+  private void setAside(int segments) {
+    Verdict verdict = verdicts.get();
+    if (!verdict.isBehind() || !cache.getStatus().allowInvocations()) {
+      return;
+    }
+    if (kept.isEmpty()) {
+      whenDisplaced = verdict;
+    }
+    for (int segment = 0; segment < segments; segment++) {
+      Map<String, byte[]> entries =
+          DistributedCache.copyOf(container, EvictingContainer.of(cache), segment);
+      if (!entries.isEmpty()) {
+        kept.add(entries);
+        container.clear(IntSets.immutableSet(segment));
+      }
+    }
+  }
+
+  private void endTransfer(TopologyChangedEvent<String, byte[]> event) {
+    ConsistentHash next = event.getReadConsistentHashAtEnd();
+    List<UUID> sources = ids(event.getReadConsistentHashAtStart().getMembers());
+    if (whenDisplaced.needsOwnCopy(sources, ids(next.getMembers()))) {
+      ClusterLog.LOG.copyRestored(kept.stream().mapToLong(Map::size).sum());
+      kept.forEach(entries -> entries.forEach(this::putIfNewer));
+      toShare = List.copyOf(kept);
+    }
+    kept.clear();
+  }
+
+  private void putIfNewer(String key, byte[] entry) {
+    if (EntryCodec.isNewer(entry, replica.get(key))) {
+      replica.putIfNewer(key, entry);
+      replica.journal(key, entry, () -> {}); // a compaction may have dropped it
+    }
+  }
+
+  /** Nodes that join later receive the entries by state transfer. */
+  private void shareWithOtherOwners(ConsistentHash owners) {
+    List<Map<String, byte[]>> segments = toShare;
+    toShare = List.of();
+    if (!segments.isEmpty() && owners.getMembers().size() > 1) {
+      blockingExecutor.execute(() -> share(segments));
+    }
+  }
+
+  private void share(List<Map<String, byte[]>> segments) {
+    try {
+      EntryRestorer restorer = new EntryRestorer(map);
+      long failed = 0;
+      for (Map<String, byte[]> entries : segments) {
+        Map<String, byte[]> unconfirmed = restorer.repair(entries);
+        failed += restorer.repair(unconfirmed).size();
+      }
+      if (failed > 0) {
+        ClusterLog.LOG.copyNotShared(failed);
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static List<UUID> ids(Collection<Address> nodes) {
+    return nodes.stream().map(OwnCacheManager::uuid).toList();
+  }
+}

@@ -1,0 +1,53 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.cluster.ClusterEvents;
+import io.supervised.engine.cluster.log.ClusterLog;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.Placement;
+import io.supervised.engine.core.RejoinRule;
+import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.State;
+import io.supervised.engine.problem.Problem;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/** Passes the changes of the data grid to the components of a node, and tells the data grid which returning nodes need no merge. Thread-safe. */
+final class GridObserver implements ClusterEvents {
+
+  private final NodeWiring parts;
+  private final RejoinRule rejoins = new RejoinRule();
+  private volatile Optional<Problem> merging = Optional.empty();
+
+  GridObserver(NodeWiring parts) {
+    this.parts = parts;
+  }
+
+  void onState(State state) {
+    rejoins.observe(state);
+  }
+
+  @Override
+  public void gridChanged(Placement hash, GridView grid) {
+    merging = grid.members().isEmpty()
+        ? merging.or(() ->
+            Optional.of(new Problem("grid-merging", ClusterLog.LOG.merging(), 1, Instant.now())))
+        : Optional.empty();
+    parts.placement.gridChanged(hash, grid);
+    parts.segments.maintenance().gridChanged(grid);
+  }
+
+  /** A returning node may have the last replica of a lost segment. */
+  @Override
+  public Verdict verdict() {
+    Verdict verdict = rejoins.verdict(parts.loop.stateNow());
+    return parts.registry.guard().lost().isEmpty()
+        ? verdict
+        : new Verdict(verdict.isCurrent(), Set.of(), verdict.acquainted(), verdict.outlived());
+  }
+
+  /** Present while a merge blocks writes. */
+  Optional<Problem> problem() {
+    return merging;
+  }
+}

@@ -1,0 +1,138 @@
+package io.supervised.engine.cluster;
+
+import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
+import static io.supervised.engine.cluster.GridPartitions.cutOff;
+import static io.supervised.engine.cluster.GridPartitions.heal;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.registry.TestFrames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.topology.LocalTopologyManager;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** One of three nodes was cut off and evicted, and both sides have written since. */
+@Tag("nodes")
+class DisplacedCopyTest {
+
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(3);
+  private final List<TestGrid> grids = new ArrayList<>();
+  private List<TestGrid> majority;
+  private TestGrid returning;
+
+  @BeforeEach
+  void cutOffOneNode() throws Exception {
+    for (NodePorts endpoint : endpoints) {
+      TestGrid grid = new TestGrid(endpoint, endpoints, false);
+      grids.add(grid);
+      ContainerReplica replica =
+          new ContainerReplica(grid.cache(), Optional.empty(), TestGrid.refusedWrites());
+      new DisplacedCopy(
+              grid.cache(),
+              replica,
+              TestGrid.map(grid.cache()),
+              () -> grid.verdict,
+              task -> new Thread(task).start())
+          .attach();
+    }
+    majority = grids.subList(0, 2);
+    returning = grids.get(2);
+    awaitCommonTopology(grids);
+    returning.cache().put("changed", TestFrames.running(1));
+    cutOff(returning, majority);
+    majority.get(0).cache().put("changed", TestFrames.running(2));
+    returning.cache().put("unacknowledged", TestFrames.running(1));
+    Set<UUID> evicted = ids(List.of(returning));
+    majority.forEach(grid -> grid.verdict = new Verdict(true, evicted, ids(grids), evicted));
+    returning.verdict = new Verdict(false, Set.of(), ids(grids), Set.of());
+    grids.forEach(grid -> grid.changes.clear());
+  }
+
+  @AfterEach
+  void close() {
+    grids.forEach(TestGrid::close);
+  }
+
+  @Test
+  void the_node_joins_empty_and_no_merge_blocks_the_majority() {
+    heal(grids);
+    awaitCommonTopology(grids);
+
+    assertThat(grids)
+        .flatMap(grid -> grid.changes)
+        .allSatisfy(change -> assertThat(change.view().members()).isNotEmpty());
+    assertThat(grids)
+        .allSatisfy(grid -> assertThat(entries(grid))
+            .containsOnlyKeys("changed")
+            .containsEntry("changed", TestFrames.running(2)));
+  }
+
+  @Test
+  void a_node_that_the_majority_cannot_vouch_for_is_merged() {
+    majority.forEach(grid -> grid.verdict = new Verdict(true, Set.of(), ids(majority), Set.of()));
+
+    heal(grids);
+
+    assertAllHaveTheEntriesOfBothSides();
+  }
+
+  @Test
+  void the_node_restores_its_copy_if_the_majority_dies_before_the_transfer() throws Exception {
+    ComponentRegistry.componentOf(majority.get(0).cache(), LocalTopologyManager.class)
+        .setRebalancingEnabled(false);
+    heal(grids);
+    await().atMost(SOON).until(() -> entries(returning).isEmpty());
+
+    majority.forEach(TestGrid::simulateCrash);
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(entries(returning)).containsEntry("changed", TestFrames.running(1)));
+  }
+
+  @Test
+  void a_node_that_has_continued_without_the_others_shares_its_copy() {
+    returning.verdict = new Verdict(false, Set.of(), ids(grids), ids(majority));
+
+    heal(grids);
+
+    assertAllHaveTheEntriesOfBothSides();
+  }
+
+  private void assertAllHaveTheEntriesOfBothSides() {
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(grids)
+            .allSatisfy(grid -> assertThat(entries(grid))
+                .containsEntry("changed", TestFrames.running(2))
+                .containsKey("unacknowledged")));
+  }
+
+  private static Map<String, byte[]> entries(TestGrid grid) {
+    Map<String, byte[]> entries = new HashMap<>();
+    for (String key : List.of("changed", "unacknowledged")) {
+      entries.compute(key, (same, none) -> TestGrid.map(grid.cache()).getLocal(key));
+    }
+    return entries;
+  }
+
+  private static Set<UUID> ids(List<TestGrid> nodes) {
+    return nodes.stream().map(grid -> grid.channel().self()).collect(Collectors.toSet());
+  }
+}
