@@ -59,7 +59,7 @@ public final class RejoinRule {
      */
     public boolean needsOwnCopy(Collection<UUID> sources, Collection<UUID> members) {
       return Collections.disjoint(sources, members) // against a majority that dies during a rejoin
-          || !Collections.disjoint(sources, outlived); // both sides have taken the other for dead
+          || outlived.containsAll(sources); // each side has taken the other for dead
     }
   }
 
