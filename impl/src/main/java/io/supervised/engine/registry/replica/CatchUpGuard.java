@@ -17,7 +17,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * Keeps a node from reading its copy of a replicated registry while that copy is stale or incomplete. An evicted node can be admitted again
- * before its data grid has noticed the eviction, and the data grid empties the copy before it transfers the current entries. Thread-safe.
+ * before its data grid has noticed the eviction, and the copy is set aside before the data grid transfers the current entries. Thread-safe.
  */
 public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
 
