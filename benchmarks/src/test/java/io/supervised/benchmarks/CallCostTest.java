@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * counts: what else the machine does can only add to it.
  */
 @Tag("nodes")
+@Tag("cost")
 class CallCostTest {
 
   private static final int TURNS = 8;
