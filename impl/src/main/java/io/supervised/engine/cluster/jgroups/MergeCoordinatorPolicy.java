@@ -31,6 +31,7 @@ public final class MergeCoordinatorPolicy extends DefaultMembershipPolicy {
    *
    * @param self this node
    * @param holders the nodes that hold the data, as far as this node knows; empty while this node has none itself
+   * @param verdicts says whether the other partitions have continued without this node
    */
   public MergeCoordinatorPolicy(
       Supplier<UUID> self, Supplier<Set<UUID>> holders, Supplier<Verdict> verdicts) {

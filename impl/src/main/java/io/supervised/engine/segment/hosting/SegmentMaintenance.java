@@ -26,7 +26,7 @@ public final class SegmentMaintenance {
   public static final String ARCHIVE_LABEL = "supervised.archive";
 
   private final SegmentHost host;
-  private final Map<HostedSegment, Archiver> evictors = new HashMap<>(); // guarded by this
+  private final Map<HostedSegment, Archiver> archivers = new HashMap<>(); // guarded by this
   private Set<UUID> gridMembers = Set.of();
 
   SegmentMaintenance(SegmentHost host) {
@@ -121,11 +121,11 @@ public final class SegmentMaintenance {
    * @param age how long an entry stays there, at least
    */
   public synchronized void evictFromGrid(Duration age) {
-    evictors.keySet().retainAll(new HashSet<>(host.held()));
+    archivers.keySet().retainAll(new HashSet<>(host.held()));
     for (HostedSegment each : host.held()) {
       if (mayEvictFromGrid(each)) {
         try {
-          evictors
+          archivers
               .computeIfAbsent(each, held -> host.registry().archiverOf(held.number))
               .sweep(host.reader().horizon(each.number), age, () -> mayEvictFromGrid(each));
         } catch (RuntimeException unavailable) { // the entries stay until the next call
