@@ -62,7 +62,9 @@ final class TimeLimit {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     String name = threadName();
     threads.execute(() -> {
-      Thread.currentThread().setName(name); // a thread dump shows for whom it works now
+      if (!Thread.currentThread().getName().equals(name)) { // a system call
+        Thread.currentThread().setName(name); // a thread dump shows for whom it works now
+      }
       Thread.currentThread().setContextClassLoader(loader);
       task.run();
       returned.countDown();

@@ -336,7 +336,17 @@ final class EntryTable {
   static void byId(
       Connection connection, String columns, List<String> ids, String suffix, RowAction action)
       throws SQLException {
-    byKey(connection, "SELECT " + columns + " FROM supervised_entry WHERE id", ids, suffix, action);
+    String select = "SELECT " + columns + " FROM supervised_entry WHERE id";
+    if (ids.isEmpty() || Dialect.of(connection) != Dialect.POSTGRESQL) {
+      byKey(connection, select, ids, suffix, action);
+      return;
+    }
+    for (int from = 0; from < ids.size(); from += IDS_PER_QUERY) {
+      Object some =
+          ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY)).toArray(String[]::new);
+      PostgreSqlPlans.query(
+          connection, select + " = ANY (?::text[])" + suffix, List.of(some), action);
+    }
   }
 
   /** Runs a query that ends with a column, for some values of that column. */

@@ -13,7 +13,10 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,8 @@ final class PostgreSqlStatements extends RowStatements {
       + " WHERE usename = session_user AND wait_event = 'ClientRead'"
       + " AND backend_xid = (SELECT xmax FROM supervised_entry WHERE id = ?)";
 
+  private static final Map<List<Column>, String> UPSERTS = new ConcurrentHashMap<>();
+
   PostgreSqlStatements(EntryTable table, Connection connection) {
     super(table, connection);
   }
@@ -50,7 +55,7 @@ final class PostgreSqlStatements extends RowStatements {
   @Override
   boolean write(List<Row> rows, Map<String, String> expected) throws SQLException {
     Sql upsert = upsert(rows, expected);
-    return execute(upsert.text(), upsert.values()) == rows.size();
+    return PostgreSqlPlans.update(connection, upsert.text(), upsert.values()) == rows.size();
   }
 
   @Override
@@ -77,11 +82,10 @@ final class PostgreSqlStatements extends RowStatements {
         ids.toArray(byte[][]::new),
         entries.toArray(String[]::new),
         array(changed, Row::id)));
-    try (PreparedStatement statement =
-            connection.prepareStatement(WITH_TERMS.formatted(upsert.text()));
-        ResultSet written = bind(statement, values).executeQuery()) {
-      return written.next() && written.getInt(1) == rows.size();
-    }
+    AtomicInteger written = new AtomicInteger();
+    PostgreSqlPlans.query(
+        connection, WITH_TERMS.formatted(upsert.text()), values, row -> written.set(row.getInt(1)));
+    return written.get() == rows.size();
   }
 
   /** Unlike a join, this statement always uses the primary key, and locks the rows in the given order. */
@@ -93,7 +97,7 @@ final class PostgreSqlStatements extends RowStatements {
         table.origin().cluster(),
         array(rows, Row::id),
         array(rows, row -> expected.getOrDefault(row.id(), ""))));
-    StringBuilder arrays = new StringBuilder("?::text[], ?::text[]");
+
     for (int i = 0; i < columns.size(); i++) {
       int type = columns.get(i).type();
       @Nullable
@@ -103,29 +107,33 @@ final class PostgreSqlStatements extends RowStatements {
         array[row] = value instanceof Number ? value.toString() : value;
       }
       values.add(array);
-      arrays.append(
-          switch (type) {
-            case Types.VARBINARY -> ", ?::bytea[]";
-            case Types.VARCHAR -> ", ?::text[]";
-            default -> ", ?::text[]::bigint[]";
-          });
     }
     values.add(array(rows, row -> row.id() + expected.getOrDefault(row.id(), "")));
+    return new Sql(UPSERTS.computeIfAbsent(columns, PostgreSqlStatements::upsertOf), values);
+  }
+
+  private static String upsertOf(List<Column> columns) {
+    String arrays = columns.stream()
+        .map(column -> switch (column.type()) {
+          case Types.VARBINARY -> ", ?::bytea[]";
+          case Types.VARCHAR -> ", ?::text[]";
+          default -> ", ?::text[]::bigint[]";
+        })
+        .collect(Collectors.joining("", "?::text[], ?::text[]", ""));
     String names = EntryTable.join(columns, "%1$s");
-    String sql = "INSERT INTO supervised_entry AS e (id, cluster_name, " + names + ")"
+    return "INSERT INTO supervised_entry AS e (id, cluster_name, " + names + ")"
         + " SELECT id, ?, " + names + " FROM unnest(" + arrays + ") v (id, expected, " + names + ")"
         + " WHERE " + BRIEF_WAIT
         + " AND (v.expected = '' OR (SELECT true FROM supervised_entry s WHERE s.id = v.id))"
         + " ON CONFLICT (id) DO UPDATE SET " + EntryTable.join(columns, "%1$s = excluded.%1$s")
         + " WHERE e.id || e.newness = ANY (?::text[])";
-    return new Sql(sql, values);
   }
 
   @Override
   boolean delete(List<Row> rows, Map<String, String> expected) throws SQLException {
     List<Object> values =
         List.of(array(rows, Row::id), array(rows, row -> row.id() + expected.get(row.id())));
-    return execute(DELETE, values) == rows.size();
+    return PostgreSqlPlans.update(connection, DELETE, values) == rows.size();
   }
 
   private static String[] array(List<Row> rows, Function<Row, String> column) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a batch of rows by compare-and-set. Java decides which entry is newer and SQL only tests for equality, so the result
@@ -29,12 +30,16 @@ import java.util.stream.Collectors;
 final class RowWriter {
 
   private static final int CACHED_ROWS = 10_000;
+  private static final int LOOKED_UP_ROWS = 2_000;
   private static final int ATTEMPTS = 3;
 
   private final EntryTable table;
   private final RollbackDetector timeline;
   private final boolean archives;
   private final Map<String, String> lastSeen = LruMap.withCapacity(CACHED_ROWS);
+
+  /** The newness that a lookup has found, or "" for a missing row. Unlike {@link #lastSeen}, it only serves as the first guess of one write. */
+  private final Map<String, String> lookedUp = LruMap.withCapacity(LOOKED_UP_ROWS);
 
   /** The keys whose last write found the row locked. A retry checks the lock first, so that many locked rows do not add up their waits. */
   private final Set<String> locked = ConcurrentHashMap.newKeySet();
@@ -44,6 +49,11 @@ final class RowWriter {
     this.archives = archives;
     this.table = table;
     this.timeline = timeline;
+  }
+
+  /** Notes the result of a lookup, by id, so that the next write of these rows needs no query. */
+  void lookedUp(String id, byte @Nullable [] entry) {
+    lookedUp.put(id, entry == null ? "" : EntryCodec.newness(entry));
   }
 
   /** As {@code StoreBackend.write}. */
@@ -169,8 +179,12 @@ final class RowWriter {
     List<Row> unknown = new ArrayList<>();
     for (Row row : rows) {
       String cached = lastSeen.get(row.id());
-      if (useCache && cached != null && cached.compareTo(row.newness()) < 0) {
-        stored.put(row.id(), cached);
+      String found = lookedUp.remove(row.id());
+      String guess = cached != null || row.change().removal() ? cached : found;
+      if (useCache && guess != null && guess.compareTo(row.newness()) < 0) {
+        if (!guess.isEmpty()) {
+          stored.put(row.id(), guess);
+        }
       } else {
         unknown.add(row);
       }

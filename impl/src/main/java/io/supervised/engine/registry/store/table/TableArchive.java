@@ -31,6 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the table through the columns of {@link RowIndex}. A status is a literal, so that PostgreSQL uses its partial indexes.
@@ -57,6 +58,7 @@ final class TableArchive implements EntryArchive {
   private final RollbackDetector timeline;
   private final TableMigration migration;
   private final Function<EntryChange, CompletionStage<Void>> writer;
+  private final BiConsumer<String, byte @Nullable []> lookedUp;
   private final QueryLane lookups;
   private final QueryLane listings;
 
@@ -67,7 +69,9 @@ final class TableArchive implements EntryArchive {
       Duration limit,
       RollbackDetector timeline,
       TableMigration migration,
-      Function<EntryChange, CompletionStage<Void>> writer) {
+      Function<EntryChange, CompletionStage<Void>> writer,
+      BiConsumer<String, byte @Nullable []> lookedUp) {
+    this.lookedUp = lookedUp;
     this.table = table;
     this.transactions = transactions;
     this.limit = limit;
@@ -116,10 +120,14 @@ final class TableArchive implements EntryArchive {
 
   @Override
   public Map<String, byte[]> read(Collection<String> keys) {
-    List<String> ids = keys.stream().map(table::id).toList();
-    return query(
+    Map<String, String> keysById = new HashMap<>();
+    keys.forEach(key -> keysById.put(table.id(key), key));
+    Map<String, byte[]> rows = query(
         lookups,
-        connection -> table.decode(timeline.losses().read(connection, ids).contents()));
+        connection ->
+            table.decode(timeline.losses().read(connection, keysById.keySet()).contents()));
+    keysById.forEach((id, key) -> lookedUp.accept(id, rows.get(key)));
+    return rows;
   }
 
   @Override

@@ -115,7 +115,8 @@ public final class TableBackend implements StoreBackend {
         limit,
         timeline,
         migration,
-        writes);
+        writes,
+        writer::lookedUp);
   }
 
   /** Empty if the database is not supported. */

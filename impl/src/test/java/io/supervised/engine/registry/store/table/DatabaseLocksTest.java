@@ -86,7 +86,7 @@ class DatabaseLocksTest {
     table.write(changes(1, "a", "b", "c"));
     calls.subList(1, calls.size()).clear();
     table.write(changes(2, "a", "b", "c"));
-    assertThat(calls).containsExactly("armed", "executeUpdate");
+    assertThat(calls.subList(1, calls.size())).singleElement().asString().startsWith("execute");
     List<EntryChange> mixed = new ArrayList<>(changes(3, "a", "d"));
     mixed.add(new EntryChange("b", TestFrames.running(2), true));
     mixed.add(new EntryChange("c", TestFrames.running(1), true));

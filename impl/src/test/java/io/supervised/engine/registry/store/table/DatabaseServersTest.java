@@ -18,10 +18,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -56,6 +58,23 @@ class DatabaseServersTest {
         assertThatThrownBy(() -> store(server).open("a"))
             .hasMessageContainingAll("SUPV00426", "25006");
       }
+    }
+  }
+
+  /** PostgreSQL would otherwise keep that plan while the table grows, until its next analysis. */
+  @Test
+  void postgresql_reads_by_the_primary_key_although_the_table_is_small() throws Exception {
+    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+        Connection connection = server.source().getConnection()) {
+      connection.setAutoCommit(false);
+      EntryTable.DEFINITION.createIfMissing(connection);
+      String scans =
+          "SELECT seq_scan FROM pg_stat_xact_user_tables WHERE relname = 'supervised_entry'";
+      long before = EntryTable.number(connection, scans);
+
+      EntryTable.BOOKKEEPING.contents(connection, List.of("a", "b", "c", "d", "e", "f", "g", "h"));
+
+      assertThat(EntryTable.number(connection, scans)).isEqualTo(before);
     }
   }
 

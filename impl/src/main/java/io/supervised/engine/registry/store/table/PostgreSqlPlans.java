@@ -1,0 +1,52 @@
+package io.supervised.engine.registry.store.table;
+
+import io.supervised.engine.registry.store.table.EntryTable.RowAction;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs statements that access rows by their keys with a plan that does not depend on the statistics of the table. Otherwise PostgreSQL would keep the
+ * sequential scan that it has chosen while the table was small, and would plan each statement with arrays anew.
+ *
+ * <p>The settings share the statement's round trip and end with its transaction, so they are safe behind PgBouncer. That transaction must not be the
+ * application's.
+ */
+final class PostgreSqlPlans {
+
+  /** Releases before PostgreSQL 12 lack the second setting. */
+  private static final String SETTINGS = "SELECT set_config('enable_seqscan', 'off', true),"
+      + " CASE WHEN current_setting('plan_cache_mode', true) IS NOT NULL"
+      + " THEN set_config('plan_cache_mode', 'force_generic_plan', true) END; ";
+
+  private PostgreSqlPlans() {}
+
+  static void query(Connection connection, String sql, List<?> values, RowAction action)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(SETTINGS + sql)) {
+      execute(statement, values);
+      try (ResultSet rows = statement.getResultSet()) {
+        while (rows.next()) {
+          action.accept(rows);
+        }
+      }
+    }
+  }
+
+  /** Returns the update count. */
+  static int update(Connection connection, String sql, List<?> values) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(SETTINGS + sql)) {
+      execute(statement, values);
+      return statement.getUpdateCount();
+    }
+  }
+
+  private static void execute(PreparedStatement statement, List<? extends @Nullable Object> values)
+      throws SQLException {
+    RowStatements.bind(statement, values).execute();
+    statement.getMoreResults();
+  }
+}
