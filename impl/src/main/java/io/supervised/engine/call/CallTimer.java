@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import jdk.jfr.Category;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
+import jdk.jfr.FlightRecorder;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.Threshold;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class CallTimer {
 
   /** Whether Flight Recorder is available: runtimes can be built without its module, and servers can hide it from applications. */
-  public static final boolean RECORDABLE = isRecordable();
+  private static final boolean RECORDABLE = isRecordable();
 
   private final @Nullable CallEvent event;
 
@@ -21,9 +22,14 @@ public final class CallTimer {
     this.event = event;
   }
 
+  /** False until Flight Recorder is first used. Loading the class of an event before that would initialize its metadata, which slows the start. */
+  public static boolean mayBeRecording() {
+    return RECORDABLE && FlightRecorder.isInitialized();
+  }
+
   /** Starts timing a call. */
   static CallTimer begin() {
-    if (!RECORDABLE) {
+    if (!mayBeRecording()) {
       return new CallTimer(null);
     }
     CallEvent event = new CallEvent();

@@ -35,9 +35,10 @@ class EventLoopTest {
             throw new OutOfMemoryError("made up");
           },
           "loop-test");
-      loop.post(new Tick());
-      loop.post(new Tick());
-      await().atMost(SOON).until(() -> seen.get() == 2);
+      await().atMost(SOON).until(() -> {
+        loop.post(new Tick());
+        return seen.get() >= 2;
+      });
     }
   }
 

@@ -3,6 +3,7 @@ package io.supervised.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
+import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Input.Event;
 import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.Input.Received;
@@ -11,7 +12,9 @@ import io.supervised.engine.core.Input.SegmentClosed;
 import io.supervised.engine.core.Input.SegmentOpened;
 import io.supervised.engine.core.Input.Tick;
 import io.supervised.engine.core.Message.Refuse;
+import io.supervised.engine.core.Message.Renew;
 import io.supervised.engine.core.NodeId;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -55,6 +58,37 @@ class InputQueueTest {
     assertThat(inbox.take()).isEqualTo(new Tick());
     assertThat(inbox.take()).isEqualTo(closed);
     assertThat(inbox.take()).isEqualTo(due);
+  }
+
+  @Test
+  void ticks_that_arrive_faster_than_they_are_processed_delay_no_other_input()
+      throws InterruptedException {
+    Event opened = new SegmentOpened(SEGMENT, TOKEN);
+    inbox.add(opened);
+    inbox.add(new Tick());
+    inbox.add(new Tick());
+    inbox.add(message(1));
+
+    assertThat(inbox.take()).isEqualTo(new Tick());
+    inbox.add(new Tick());
+    assertThat(inbox.take()).isEqualTo(message(1));
+    assertThat(inbox.take()).isEqualTo(opened);
+    inbox.add(new Tick());
+    assertThat(inbox.take()).isEqualTo(new Tick());
+  }
+
+  @Test
+  void a_repeated_message_and_a_later_renewal_take_the_place_of_the_queued_one()
+      throws InterruptedException {
+    Received other = new Received(new NodeId(new UUID(0, 8)), renewal(1).message());
+    List.of(renewal(1), message(1), other, message(1), renewal(2), message(2)).forEach(inbox::add);
+
+    assertThat(List.of(inbox.take(), inbox.take(), inbox.take(), inbox.take()))
+        .containsExactly(renewal(2), message(1), other, message(2));
+  }
+
+  private static Received renewal(long number) {
+    return new Received(NEIGHBOUR, new Renew(Epoch.NONE, number, false, 0, true));
   }
 
   @Test

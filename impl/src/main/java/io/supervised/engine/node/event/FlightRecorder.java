@@ -7,8 +7,12 @@ public final class FlightRecorder {
 
   private FlightRecorder() {}
 
-  /** Returns the listener that records this node's events, or one that ignores them if Flight Recorder is not available. */
+  /** Returns the listener that records this node's events while Flight Recorder is in use. */
   public static SupervisorListener listener() {
-    return CallTimer.RECORDABLE ? FlightEvents::commit : SupervisorListener.NONE;
+    return event -> {
+      if (CallTimer.mayBeRecording()) {
+        FlightEvents.commit(event);
+      }
+    };
   }
 }
