@@ -175,9 +175,9 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return outgoing.oneWayReceivers();
   }
 
-  /** Retries the waiting calls to a child that has started on this node. */
-  public void onChildStarted(String child) {
-    incoming.onChildStarted(child);
+  /** Retries the waiting calls to a child whose start on this node has succeeded, has failed or has found no child. */
+  public void onStartOutcome(String child) {
+    incoming.onStartOutcome(child);
     outgoing.retry(child);
   }
 

@@ -16,6 +16,11 @@ interface CallTransport {
    */
   boolean send(NodeId host, CallId id, PendingCall call);
 
+  /** Whether this node is about to start the child, and then has the outbox retry. */
+  default boolean isStartingHere(String child) {
+    return false;
+  }
+
   /** Registers the outbox that receives the replies of a new stream. */
   void registerStream(long stream, Outbox outbox);
 

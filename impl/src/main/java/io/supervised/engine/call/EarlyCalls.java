@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EarlyCalls {
   /** A start that takes longer is left to the caller's retries, which also follow a child that starts elsewhere. */
-  static final long MAX_HOLD_MILLIS = 254;
+  static final long MAX_HOLD_MILLIS = 240;
 
-  private static final long FIRST_CHECK_MILLIS = 2;
+  private static final long FIRST_CHECK_MILLIS = 16;
 
   /** A call that is held. */
   @FunctionalInterface
@@ -49,7 +49,7 @@ final class EarlyCalls {
     created.checkAfter(FIRST_CHECK_MILLIS, 0);
   }
 
-  void onChildStarted(String child) {
+  void onStartOutcome(String child) {
     Line line = lines.get(child);
     if (line != null) {
       line.release(true);
@@ -74,7 +74,7 @@ final class EarlyCalls {
       return !calls.isEmpty() && calls.add(call);
     }
 
-    /** A start that fails or finds no child is not reported, so the line checks with exponential backoff. */
+    /** A start that the holder cannot decide is not reported, so the line also checks with exponential backoff. */
     void checkAfter(long millis, long waited) {
       scheduler.after(millis, () -> {
         release(waited + millis < MAX_HOLD_MILLIS);

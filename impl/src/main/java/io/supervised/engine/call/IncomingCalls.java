@@ -80,6 +80,11 @@ final class IncomingCalls {
     return local.children().find(child) != null;
   }
 
+  /** Whether a call that this node has just refused temporarily waits for the start of its child here. */
+  boolean isAboutToRun(String child) {
+    return cluster.isKnownAbsent(child) || local.children().isAboutToStart(child);
+  }
+
   void dispatch(Arrival call, ReplyTo replyTo) {
     ReplyGuard reply = new ReplyGuard(call, replyTo);
     unanswered.put(reply.caller(), reply);
@@ -93,8 +98,8 @@ final class IncomingCalls {
     }
   }
 
-  void onChildStarted(String child) {
-    early.onChildStarted(child);
+  void onStartOutcome(String child) {
+    early.onStartOutcome(child);
   }
 
   /** Enqueues or refuses a call; false if it should wait for its child's start instead. */

@@ -345,6 +345,7 @@ final class Outbox {
       transport.sendSettled(refusing, stream);
       endAfterFailedStart(refusing);
       if (refusing.equals(transport.hostOf(child))) {
+        backoffMillis = transport.isStartingHere(child) ? MAX_BACKOFF_MILLIS : backoffMillis;
         backOff();
       }
     }

@@ -272,6 +272,11 @@ final class OutgoingCalls implements CallTransport {
   }
 
   @Override
+  public boolean isStartingHere(String child) {
+    return incoming.isAboutToRun(child);
+  }
+
+  @Override
   public void registerStream(long stream, Outbox outbox) {
     streams.put(stream, outbox);
   }

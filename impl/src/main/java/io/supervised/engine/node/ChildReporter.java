@@ -56,7 +56,7 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
 
   @Override
   public void callable(LiveChild child) {
-    node.calls.onChildStarted(child.plan().name());
+    node.calls.onStartOutcome(child.plan().name());
   }
 
   @Override
@@ -82,6 +82,9 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
       node.events.postChildEvent(new ChildStopped(event(child)));
     }
     node.segments.reports().ended(child, ending);
+    if (ending.activeMillis() < 0) {
+      notifyWaitingCalls(child.plan().name());
+    }
   }
 
   @Override
@@ -92,8 +95,11 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   @Override
   public void givenUp(GivenUpEvent event) {
     node.events.postChildEvent(new ChildGivenUp(event));
-    node.callTimer.after(
-        0, () -> node.calls.onChildStarted(event.child().name())); // notifies waiting callers
+    notifyWaitingCalls(event.child().name());
+  }
+
+  private void notifyWaitingCalls(String child) {
+    node.callTimer.after(0, () -> node.calls.onStartOutcome(child));
   }
 
   @Override

@@ -296,7 +296,8 @@ public final class NodeWiring {
         registry,
         stateCodec,
         localName,
-        threads.internalCallbacks());
+        threads.internalCallbacks(),
+        calls::onStartOutcome);
     this.wakeup = passivation(memoryGuard());
     host.deliveries().lookUpIn(new ReceiverDirectory(this, localName));
     host.deliveries().deliverEventsTo(plan.subscriptions().durable());

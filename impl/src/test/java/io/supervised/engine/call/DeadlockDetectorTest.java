@@ -180,7 +180,7 @@ class DeadlockDetectorTest {
       } finally {
         node.chains.leave(before);
         fakeChild.starting = false;
-        node.calls.onChildStarted(child);
+        node.calls.onStartOutcome(child);
       }
     });
   }

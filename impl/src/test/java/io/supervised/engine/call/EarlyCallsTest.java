@@ -29,7 +29,7 @@ class EarlyCallsTest {
     assertThat(early.append("other", call("other"))).isFalse();
 
     started = true;
-    early.onChildStarted("order");
+    early.onStartOutcome("order");
     assertThat(released).containsExactly("first", "second", "third");
     assertThat(early.append("order", call("fourth"))).isFalse();
   }
@@ -51,7 +51,7 @@ class EarlyCallsTest {
       boolean wasStarted = started;
       if (!wasStarted) {
         started = true;
-        early.onChildStarted("order");
+        early.onStartOutcome("order");
       }
       return wasStarted && released.add("first");
     });

@@ -110,7 +110,7 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
     }
     child = new SimulatedChild(simulation);
     simulation.after(
-        simulation.upTo(1), () -> whenAlive(() -> calls.onChildStarted(CallSimulation.CHILD)));
+        simulation.upTo(1), () -> whenAlive(() -> calls.onStartOutcome(CallSimulation.CHILD)));
   }
 
   /** Stops the child, and then runs the callback. */

@@ -32,11 +32,13 @@ public final class ChildThreads implements AutoCloseable {
   private final ThreadPoolExecutor pool;
   private final ThreadPoolExecutor forCalls;
   private final ThreadPoolExecutor forCallbacks;
-  private final ThreadPoolExecutor internalCallbacks;
+  private final ThreadPoolExecutor forInternalCallbacks;
   private final ThreadPoolExecutor senders;
   private final ThreadPoolExecutor submitter;
   private final ElasticPool calls;
   private final ElasticPool callbacks;
+  private final ElasticPool starts;
+  private final ElasticPool internalCallbacks;
   private final ClassLoader loader;
   private final Optional<ChildExecutors> managedExecutors;
   private final AtomicLong numbers = new AtomicLong();
@@ -77,7 +79,7 @@ public final class ChildThreads implements AutoCloseable {
     this.loader = loader;
     this.timer = timer;
     this.pool = pool(POOL_SIZE, "worker-", starting);
-    this.internalCallbacks = pool(INTERNAL_CALLBACK_THREADS, "ending-", maker);
+    this.forInternalCallbacks = pool(INTERNAL_CALLBACK_THREADS, "ending-", maker);
     this.forCalls = threadPerTaskPool(MAX_CALLS, "call-");
     this.forCallbacks = threadPerTaskPool(MAX_CALLS, "callback-");
     this.senders = threadPerTaskPool(Integer.MAX_VALUE, "sender-");
@@ -85,6 +87,8 @@ public final class ChildThreads implements AutoCloseable {
     this.managedExecutors = serverExecutor.map(each -> new ChildExecutors(
         new ServerThreads(each, loader, submitter, timer), loader, pool, forCalls, forCallbacks));
     int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    this.starts = new ElasticPool(spares, pool, timer);
+    this.internalCallbacks = new ElasticPool(spares, forInternalCallbacks, timer);
     this.calls = new ElasticPool(
         spares, managedExecutors.map(ChildExecutors::calls).orElse(forCalls), timer);
     this.callbacks = new ElasticPool(
@@ -115,7 +119,7 @@ public final class ChildThreads implements AutoCloseable {
   }
 
   public void execute(Runnable task) {
-    managedExecutors.map(ChildExecutors::starts).orElse(pool).execute(task);
+    managedExecutors.map(ChildExecutors::starts).orElse(starts).execute(task);
   }
 
   /** Runs calls, and rejects them once all threads have been blocked for two seconds. */
@@ -141,7 +145,7 @@ public final class ChildThreads implements AutoCloseable {
   public Executor internalCallbacks() {
     return task -> {
       try {
-        internalCallbacks.execute(task);
+        internalCallbacks.executeLater(task);
       } catch (RejectedExecutionException ended) {
         task.run();
       }
@@ -185,21 +189,23 @@ public final class ChildThreads implements AutoCloseable {
   public void close() {
     managedExecutors.ifPresent(ChildExecutors::close);
     submitter.shutdownNow();
+    starts.close(dropped -> {});
     pool.shutdownNow();
     forCalls.shutdownNow();
     senders.shutdownNow();
-    internalCallbacks.shutdown();
+    internalCallbacks.close(this::runAfterShutdown);
+    forInternalCallbacks.shutdown();
     try {
       pool.awaitTermination(1, TimeUnit.SECONDS);
       forCalls.awaitTermination(1, TimeUnit.SECONDS);
       senders.awaitTermination(1, TimeUnit.SECONDS);
-      internalCallbacks.awaitTermination(1, TimeUnit.SECONDS);
+      forInternalCallbacks.awaitTermination(1, TimeUnit.SECONDS);
       forCallbacks.shutdown();
       forCallbacks.awaitTermination(CALLBACKS_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
-    internalCallbacks.shutdownNow();
+    forInternalCallbacks.shutdownNow();
     forCallbacks.shutdownNow();
     calls.close(this::runAfterShutdown);
     callbacks.close(this::runAfterShutdown);

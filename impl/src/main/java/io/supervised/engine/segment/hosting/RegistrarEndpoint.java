@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.Refusal;
@@ -12,12 +13,13 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the commands for a segment as calls. They run on the segment thread; replies are sent on another
- * thread, because sending may block.
+ * Receives the commands for a segment as calls. They run as tasks of the segment thread, which sends only brief
+ * replies itself.
  */
 final class RegistrarEndpoint implements Callee {
 
@@ -29,6 +31,9 @@ final class RegistrarEndpoint implements Callee {
   /** The requests that begin an operation. Later steps are not refused, since their operation has run in part. */
   private static final Set<String> NEED_STORE =
       Set.of("start", "terminate", "terminateAgain", "restart", "place", "group", "move");
+
+  /** The frequent requests whose arguments and replies are so small that any thread may handle them. */
+  private static final Set<String> BRIEF = Set.of("terminate", "find");
 
   private final SegmentThreads threads;
   private final CommandLimit limit;
@@ -67,7 +72,17 @@ final class RegistrarEndpoint implements Callee {
   public void enqueue(Delivery command) {
     if (!limit.enter()) {
       command.refuse(Refusal.OVERLOADED);
-    } else if (!threads.execute(() -> dispatch(command))) {
+    } else if (!isBrief(command) || !Batch.runAtEnd(() -> submit(threads::dispatch, command))) {
+      submit(threads::execute, command);
+    }
+  }
+
+  private static boolean isBrief(Delivery command) {
+    return command.method().map(Method::getName).filter(BRIEF::contains).isPresent();
+  }
+
+  private void submit(Predicate<Runnable> executor, Delivery command) {
+    if (!executor.test(() -> dispatch(command))) {
       limit.leave();
       command.refuse(Refusal.NOT_HERE);
     }
@@ -84,7 +99,8 @@ final class RegistrarEndpoint implements Callee {
         && command.method().map(Method::getName).filter(NEED_STORE::contains).isPresent()) {
       command.refuse(Refusal.NO_STORE);
     } else {
-      command.perform(new RegistrarInstance(present, pending, this::replyAfterDispatch));
+      command.perform(new RegistrarInstance(
+          present, pending, isBrief(command) ? this::replyAtEnd : this::replyAfterDispatch));
     }
   }
 
@@ -96,6 +112,12 @@ final class RegistrarEndpoint implements Callee {
     Executor replying = threads.replying();
     if (!threads.execute(() -> replying.execute(reply))) {
       replying.execute(reply);
+    }
+  }
+
+  private void replyAtEnd(Runnable reply) {
+    if (!Batch.runAtEnd(reply)) {
+      replyAfterDispatch(reply);
     }
   }
 

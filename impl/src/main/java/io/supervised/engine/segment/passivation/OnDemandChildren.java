@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ public final class OnDemandChildren {
   private final LegacyPassivation legacy;
   private final UnaryOperator<String> localName;
   private final Executor blockingExecutor;
+  private final Consumer<String> waitingCalls;
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private final Set<String> loading = ConcurrentHashMap.newKeySet();
 
@@ -57,6 +59,7 @@ public final class OnDemandChildren {
    *
    * @param localName maps a child's name to the one that users of its supervisor use
    * @param blockingExecutor runs tasks that may block
+   * @param waitingCalls retries the calls that wait for the start of a child
    */
   public OnDemandChildren(
       List<SupervisedBean> beans,
@@ -66,7 +69,9 @@ public final class OnDemandChildren {
       ChildRegistry registry,
       Codec states,
       UnaryOperator<String> localName,
-      Executor blockingExecutor) {
+      Executor blockingExecutor,
+      Consumer<String> waitingCalls) {
+    this.waitingCalls = waitingCalls;
     this.beans = beans;
     this.operations = operations;
     this.host = host;
@@ -113,13 +118,16 @@ public final class OnDemandChildren {
     if (loading.add(child)) {
       var unused = segments
           .load(child)
-          .thenRun(() -> {
-            if (segments.lacks(child)
-                && passivatedBean(child).map(bean -> called.test(bean.type())).orElse(true)) {
-              begin(child, called);
-            }
-          })
+          .thenRun(() -> beginLoaded(child, called))
           .whenComplete((done, failure) -> loading.remove(child));
+    }
+  }
+
+  private void beginLoaded(String child, Predicate<Class<?>> called) {
+    if (segments.lacks(child)
+        && !(passivatedBean(child).map(bean -> called.test(bean.type())).orElse(true)
+            && begin(child, called))) {
+      blockingExecutor.execute(() -> waitingCalls.accept(child));
     }
   }
 
