@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.infinispan.Cache;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -27,7 +28,9 @@ import org.infinispan.remoting.transport.Address;
 /**
  * Sets the copy of a replicated registry aside when this node returns as an empty member. Infinispan would leave it in place, with entries that
  * were never acknowledged or have been purged since. The copy is dropped once the state transfer is complete, and written back if the nodes that
- * were to transfer their entries fail first. Public for Infinispan. Thread-safe.
+ * were to transfer their entries fail first.
+ *
+ * <p>The replicas of a partitioned registry retain their copies themselves, unless this node has continued without all the others. Public for Infinispan. Thread-safe.
  */
 @Listener
 public final class DisplacedCopy {
@@ -65,13 +68,36 @@ public final class DisplacedCopy {
   @TopologyChanged
   public synchronized void topologyChanged(TopologyChangedEvent<String, byte[]> event) {
     if (event.isPre()) {
-      if (!kept.isEmpty() && includesThisNode(event.getReadConsistentHashAtEnd())) {
+      if (isPartitioned()) {
+        keepIfOutlived(event); // before Infinispan discards the segments
+      } else if (!kept.isEmpty() && includesThisNode(event.getReadConsistentHashAtEnd())) {
         endTransfer(event); // before the topology is installed, so that no read misses an entry
       }
     } else if (includesThisNode(event.getWriteConsistentHashAtEnd())) {
       shareWithOtherOwners(event.getWriteConsistentHashAtEnd());
-    } else {
+    } else if (!isPartitioned()) {
       setAside(event.getWriteConsistentHashAtEnd().getNumSegments());
+    }
+  }
+
+  private boolean isPartitioned() {
+    return cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
+  }
+
+  private void keepIfOutlived(TopologyChangedEvent<String, byte[]> event) {
+    ConsistentHash next = event.getWriteConsistentHashAtEnd();
+    if (toShare.isEmpty()
+        && !includesThisNode(next)
+        && cache.getStatus().allowInvocations()
+        && verdicts.get().outlived().containsAll(ids(next.getMembers()))) {
+      toShare = IntStream.range(0, next.getNumSegments())
+          .mapToObj(
+              segment -> DistributedCache.copyOf(container, EvictingContainer.of(cache), segment))
+          .filter(entries -> !entries.isEmpty())
+          .toList();
+      if (!toShare.isEmpty()) {
+        ClusterLog.LOG.copyRestored(toShare.stream().mapToLong(Map::size).sum());
+      }
     }
   }
 

@@ -22,9 +22,10 @@ import java.util.stream.Collectors;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.topology.LocalTopologyManager;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of three nodes was cut off and evicted, and both sides have written since. */
 @Tag("nodes")
@@ -35,10 +36,9 @@ class DisplacedCopyTest {
   private List<TestGrid> majority;
   private TestGrid returning;
 
-  @BeforeEach
-  void cutOffOneNode() throws Exception {
+  private void cutOffOneNode(boolean partitioned) throws Exception {
     for (NodePorts endpoint : endpoints) {
-      TestGrid grid = new TestGrid(endpoint, endpoints, false);
+      TestGrid grid = new TestGrid(endpoint, endpoints, partitioned);
       grids.add(grid);
       ContainerReplica replica =
           new ContainerReplica(grid.cache(), Optional.empty(), TestGrid.refusedWrites());
@@ -69,7 +69,8 @@ class DisplacedCopyTest {
   }
 
   @Test
-  void the_node_joins_empty_and_no_merge_blocks_the_majority() {
+  void the_node_joins_empty_and_no_merge_blocks_the_majority() throws Exception {
+    cutOffOneNode(false);
     heal(grids);
     awaitCommonTopology(grids);
 
@@ -83,7 +84,8 @@ class DisplacedCopyTest {
   }
 
   @Test
-  void a_node_that_the_majority_cannot_vouch_for_is_merged() {
+  void a_node_that_the_majority_cannot_vouch_for_is_merged() throws Exception {
+    cutOffOneNode(false);
     majority.forEach(grid -> grid.verdict = new Verdict(true, Set.of(), ids(majority), Set.of()));
 
     heal(grids);
@@ -93,6 +95,7 @@ class DisplacedCopyTest {
 
   @Test
   void the_node_restores_its_copy_if_the_majority_dies_before_the_transfer() throws Exception {
+    cutOffOneNode(false);
     ComponentRegistry.componentOf(majority.get(0).cache(), LocalTopologyManager.class)
         .setRebalancingEnabled(false);
     heal(grids);
@@ -106,8 +109,11 @@ class DisplacedCopyTest {
             () -> assertThat(entries(returning)).containsEntry("changed", TestFrames.running(1)));
   }
 
-  @Test
-  void a_node_that_has_continued_without_the_others_shares_its_copy() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_node_that_has_continued_without_the_others_shares_its_copy(boolean partitioned)
+      throws Exception {
+    cutOffOneNode(partitioned);
     returning.verdict = new Verdict(false, Set.of(), ids(grids), ids(majority));
 
     heal(grids);
