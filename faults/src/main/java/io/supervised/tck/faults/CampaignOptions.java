@@ -53,6 +53,7 @@ record CampaignOptions(
       --kinds=all        or some of: %s
       --kinds=all,machine   also, or some of: %s
       --kinds=link       cuts of single links, which are not among all
+      --kinds=relapse    long partitions with brief pauses, which are not among all either
       --faketime=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1   if it is elsewhere; for wrong-clock
       --mode=auto        namespaces: fail where they are impossible; processes: the loopback alone
       --nodes=3          2-7 draws their number

@@ -71,7 +71,7 @@ class CampaignOptionsTest {
   @Test
   void faults_of_the_machine_are_asked_for_by_name() {
     CampaignOptions both =
-        CampaignOptions.parse("--kinds=all,machine,link", "--faketime=/lib/x.so");
+        CampaignOptions.parse("--kinds=all,machine,link,relapse", "--faketime=/lib/x.so");
     assertThat(both.schedules(ALL).kinds()).containsExactly(FaultKind.values());
     assertThat(both.cluster().clocks()).contains(Path.of("/lib/x.so"));
     assertThat(CampaignOptions.parse("--kinds=all").cluster().clocks()).isEmpty();

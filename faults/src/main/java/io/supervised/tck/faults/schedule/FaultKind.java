@@ -44,7 +44,9 @@ public enum FaultKind {
   /** The wall clock of a node is set. */
   WRONG_CLOCK(1, Needs.CLOCKS),
   /** A node loses its link to one or two others, one way or both, on all ports or one. */
-  LINK(3, Needs.CUTS);
+  LINK(3, Needs.CUTS),
+  /** Bridged, one-way and full partitions of several leases follow each other, with pauses that are shorter than a recovery. */
+  RELAPSE(3, Needs.CUTS);
 
   /** Faults of processes and of the network. Seeds mean what they do by this set, so it stays as it is. */
   public static final Set<FaultKind> ALL = Collections.unmodifiableSet(EnumSet.range(KILL, UNPLUG));

@@ -43,6 +43,7 @@ final class FaultMaker {
       case DEAF -> new NetworkFault.Deaf(node(), length());
       case BRIDGE -> bridge();
       case LINK -> brokenLinks();
+      case RELAPSE -> relapse();
       case FLAP ->
         new NetworkFault.Flap(node(), millis(100, 2000), millis(100, 2000), times(MOST_FLAPS));
       case LOSS -> new NetworkFault.Loss(node(), times(MOST_LOSS), length());
@@ -85,6 +86,26 @@ final class FaultMaker {
     }
     return new NetworkFault.BrokenLinks(
         links, random.nextInt(4) == 0 ? length() : options.lease().multipliedBy(4));
+  }
+
+  /** Each partition lasts until both sides have a view of their own, and the next one interrupts the return of the same node. */
+  private Fault relapse() {
+    int node = node();
+    List<Set<Link>> cuts = new ArrayList<>();
+    while (cuts.size() < MOST_FLAPS) {
+      int other = 1 + (node + random.nextInt(options.nodes() - 1)) % options.nodes();
+      cuts.add(
+          switch (random.nextInt(4)) {
+            case 0 -> Links.around(node, options.nodes());
+            case 1 ->
+              random.nextBoolean()
+                  ? Links.from(node, options.nodes())
+                  : Links.to(node, options.nodes());
+            default -> Links.between(Set.of(node), Set.of(other));
+          });
+    }
+    int lease = (int) options.lease().toMillis();
+    return new NetworkFault.Relapse(cuts, millis(3 * lease, 4 * lease), millis(lease / 2, lease));
   }
 
   /** Less than half of the nodes. */

@@ -96,6 +96,25 @@ sealed interface NetworkFault extends Fault {
     }
   }
 
+  /** Several partitions in a row. */
+  record Relapse(List<Set<Link>> cuts, Duration length, Duration pause) implements NetworkFault {
+
+    @Override
+    public FaultKind kind() {
+      return FaultKind.RELAPSE;
+    }
+
+    @Override
+    public List<Step> steps(int nodes) {
+      List<Step> steps = new ArrayList<>();
+      for (int time = 0; time < cuts.size(); time++) {
+        Duration begin = length.plus(pause).multipliedBy(time);
+        cut(kind(), cuts.get(time), length).forEach(step -> steps.add(step.later(begin)));
+      }
+      return steps;
+    }
+  }
+
   /** A share of all packets to a node is lost. */
   record Loss(int node, int percent, Duration length) implements NetworkFault {
 
