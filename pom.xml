@@ -40,7 +40,7 @@
     <microprofile-config-api.version>3.1.1</microprofile-config-api.version>
     <microprofile-health-api.version>4.0.1</microprofile-health-api.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
-    <!-- the one of Infinispan 16.1.4 is not published -->
+    <!-- those of later releases are not published -->
     <infinispan-annotations.version>16.1.0</infinispan-annotations.version>
     <jackson.version>2.21.10</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -130,10 +130,15 @@
         <version>2.6.5.Final</version>
       </dependency>
       <dependency>
-        <!-- Infinispan brings an earlier one -->
+        <!-- Infinispan brings another one -->
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>7.1.0</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- the tests wait for nodes most of the time -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

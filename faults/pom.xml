@@ -46,7 +46,6 @@
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
-      <version>7.1.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>

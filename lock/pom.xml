@@ -12,6 +12,11 @@
   <name>Supervised: locks</name>
   <description>Locks by name, of which each has one holder in the cluster</description>
 
+  <properties>
+    <!-- the tests wait for nodes most of the time -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.supervised</groupId>

@@ -15,6 +15,8 @@
   <properties>
     <!-- the tests wait for nodes most of the time, and containers of one JVM share static state -->
     <forkCount>2</forkCount>
+    <previous.infinispan.version>16.1.4</previous.infinispan.version>
+    <previous.protostream.version>6.0.7</previous.protostream.version>
     <servers.page />
     <redeploys>1</redeploys>
     <restarts>2</restarts>
@@ -154,6 +156,11 @@
       <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -175,6 +182,45 @@
               <!-- supervised-impl contains Jackson and picocli, and its published POM omits them -->
               <excludeArtifactIds>supervised-faults,jackson-core,jackson-dataformat-cbor,picocli</excludeArtifactIds>
               <excludeGroupIds>org.junit.jupiter,org.junit.platform,org.assertj,org.awaitility,org.hamcrest,org.opentest4j,org.apiguardian,net.bytebuddy,jakarta.transaction</excludeGroupIds>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- the previous build runs with its own Infinispan -->
+            <id>previous-libraries</id>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <phase>process-test-resources</phase>
+            <configuration>
+              <outputDirectory>${project.build.directory}/previous-libraries</outputDirectory>
+              <silent>true</silent>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-core</artifactId>
+                  <version>${previous.infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-commons</artifactId>
+                  <version>${previous.infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-counter-api</artifactId>
+                  <version>${previous.infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan.protostream</groupId>
+                  <artifactId>protostream</artifactId>
+                  <version>${previous.protostream.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan.protostream</groupId>
+                  <artifactId>protostream-types</artifactId>
+                  <version>${previous.protostream.version}</version>
+                </artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
         </executions>
@@ -210,15 +256,6 @@
         </configuration>
         <executions>
           <execution>
-            <!-- those of servers run when the archives have been packaged -->
-            <id>default-test</id>
-            <configuration>
-              <excludes>
-                <exclude>**/server/*Test.class</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
             <!-- of two builds side by side, and of the documents -->
             <id>own-tests</id>
             <goals>
@@ -243,11 +280,12 @@
             </goals>
             <phase>${server-tests.phase}</phase>
             <configuration>
+              <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
               <includes>
-                <include>**/server/ServerTest.class</include>
-                <include>**/server/OtherGridTest.class</include>
-                <include>**/server/UsesTest.class</include>
+                <include>**/server/*Test.class</include>
               </includes>
+              <!-- so that the two longest classes, ServerTest and OrderServiceTest, run in different forks -->
+              <runOrder>reversealphabetical</runOrder>
               <systemPropertyVariables>
                 <supervised.tck.servers>${servers}</supervised.tck.servers>
                 <supervised.tck.redeploys>${redeploys}</supervised.tck.redeploys>
@@ -257,30 +295,9 @@
                 <supervised.tck.maven-mode>offline=${settings.offline}</supervised.tck.maven-mode>
                 <supervised.tck.libraries>${project.build.directory}/libraries</supervised.tck.libraries>
                 <supervised.tck.all-in-one>${project.basedir}/../cdi-extension/target/supervised-cdi-extension-${project.version}-all.jar</supervised.tck.all-in-one>
+                <supervised.tck.test-kit>${project.basedir}/../junit/target/supervised-junit-${project.version}.jar</supervised.tck.test-kit>
                 <supervised.tck.folder>${project.build.directory}/servers</supervised.tck.folder>
                 <supervised.tck.page>${servers.page}</supervised.tck.page>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- in a server with a real database, which the test fixtures of the engine start -->
-            <id>servers-with-database</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <phase>${server-tests.phase}</phase>
-            <configuration>
-              <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
-              <includes>
-                <include>**/server/*Test.class</include>
-              </includes>
-              <systemPropertyVariables>
-                <supervised.tck.servers>${servers}</supervised.tck.servers>
-                <supervised.tck.page>${servers.page}</supervised.tck.page>
-                <supervised.tck.test-kit>${project.basedir}/../junit/target/supervised-junit-${project.version}.jar</supervised.tck.test-kit>
-                <supervised.tck.maven>${maven.home}/bin/mvn</supervised.tck.maven>
-                <supervised.tck.repository>${settings.localRepository}</supervised.tck.repository>
-                <supervised.tck.maven-mode>offline=${settings.offline}</supervised.tck.maven-mode>
               </systemPropertyVariables>
             </configuration>
           </execution>

@@ -1,11 +1,14 @@
 package io.supervised.tck.server;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.stream.Collectors.joining;
 
 import io.supervised.tck.server.ServerResult.Cell;
 import io.supervised.tck.server.ServerResult.Outcome;
 import io.supervised.tck.server.kind.Servers;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,9 +37,14 @@ final class ServersPage {
     Path file = named.isBlank()
         ? ServerFiles.made(ServerFiles.work()).resolve("servers.md")
         : Path.of(named);
-    ServersPage page = parse(Files.exists(file) ? Files.readString(file) : "");
-    page.put(subject, server, result);
-    Files.writeString(file, page.text());
+    // Tests in two JVMs publish to one page. Closing the channel releases the lock.
+    Path guard = ServerFiles.made(ServerFiles.work()).resolve("page.lock");
+    try (FileChannel channel = FileChannel.open(guard, CREATE, WRITE)) {
+      channel.lock();
+      ServersPage page = parse(Files.exists(file) ? Files.readString(file) : "");
+      page.put(subject, server, result);
+      Files.writeString(file, page.text());
+    }
   }
 
   static ServersPage parse(String text) {

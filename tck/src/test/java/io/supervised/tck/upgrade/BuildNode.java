@@ -32,11 +32,13 @@ public final class BuildNode {
 
   private final Supervisor supervisor;
   private final FencedLocks locks;
+  private final EntityLoad load;
   private final Map<String, Hold> holds = new HashMap<>();
 
   private BuildNode(Supervisor supervisor, FencedLocks locks) {
     this.locks = locks;
     this.supervisor = supervisor;
+    this.load = new EntityLoad(visits());
   }
 
   /** Runs a node; the settings are system properties. */
@@ -52,6 +54,10 @@ public final class BuildNode {
                 Database.class,
                 FencedLocks.class,
                 LockChild.class)
+            .addBeanClasses(
+                Boolean.getBoolean(StartObserver.ENABLED)
+                    ? new Class<?>[] {StartObserver.class}
+                    : new Class<?>[0])
             .initialize();
         BufferedReader orders =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
@@ -98,6 +104,12 @@ public final class BuildNode {
               .orElse("absent");
         case "forget" -> Boolean.toString(visits().delete(order[1]));
         case "visitors" -> Long.toString(visits().count());
+        case "load" -> {
+          load.start();
+          yield "loading";
+        }
+        case "lives" -> Long.toString(load.lives());
+        case "unload" -> load.stop();
         case "owner" -> supervisor.nodeFor(order[1]).map(ClusterNode::name).orElse("nobody");
         case "open" ->
           supervisor

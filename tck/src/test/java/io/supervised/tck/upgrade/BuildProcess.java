@@ -1,5 +1,6 @@
 package io.supervised.tck.upgrade;
 
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import java.io.BufferedReader;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 /** A {@link BuildNode} in a process of its own. */
 final class BuildProcess implements AutoCloseable {
 
-  private static final Path PREVIOUS = Path.of("src", "test", "previous-build");
+  private static final List<Path> PREVIOUS =
+      List.of(Path.of("src", "test", "previous-build"), Path.of("target", "previous-libraries"));
   static final int PREVIOUS_LEVEL = 3;
 
   /** The first port and the folder for the logs of the nodes of one cluster. */
@@ -58,6 +60,18 @@ final class BuildProcess implements AutoCloseable {
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
   }
 
+  /** The options for database discovery, partitioned state, TLS and a strict store. */
+  static String[] production(DatabaseServer server, String address) {
+    return new String[] {
+      "-D" + Database.URL + "=" + server.url(),
+      "-Dsupervised.transport.data-source=" + Database.NAME,
+      "-Dsupervised.transport.bind-address=" + address,
+      "-Dsupervised.transport.secret=only-for-the-upgrade-test",
+      "-Dsupervised.store.data-source=" + Database.NAME,
+      "-Dsupervised.store.on-failure=refuse"
+    };
+  }
+
   /** A node of the present build; returns when it has joined. */
   static BuildProcess ofThisBuild(String node, Site site, int formatLevel, String... options)
       throws IOException {
@@ -86,12 +100,14 @@ final class BuildProcess implements AutoCloseable {
     return started;
   }
 
-  /** This class path with the previous jars of the library. */
+  /** This class path with the previous jars of the library and of Infinispan. */
   private static String previousClassPath() throws IOException {
     List<String> path = new ArrayList<>();
-    try (Stream<Path> jars = Files.list(PREVIOUS)) {
-      jars.filter(jar -> jar.toString().endsWith(".jar"))
-          .forEach(jar -> path.add(jar.toAbsolutePath().toString()));
+    for (Path folder : PREVIOUS) {
+      try (Stream<Path> jars = Files.list(folder)) {
+        jars.filter(jar -> jar.toString().endsWith(".jar"))
+            .forEach(jar -> path.add(jar.toAbsolutePath().toString()));
+      }
     }
     Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> !isOfTheLibrary(entry))
@@ -104,7 +120,7 @@ final class BuildProcess implements AutoCloseable {
     Path path = Path.of(entry);
     return path.getFileName()
             .toString()
-            .matches("supervised-(api|impl|cdi-extension|lock)-.*\\.jar")
+            .matches("(supervised-(api|impl|cdi-extension|lock)|infinispan|protostream)-.*\\.jar")
         || Stream.of("Supervisor.class", "engine", "cdi", "lock")
             .anyMatch(name -> Files.exists(path.resolve("io/supervised").resolve(name)));
   }

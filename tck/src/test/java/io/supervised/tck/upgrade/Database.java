@@ -1,10 +1,11 @@
 package io.supervised.tck.upgrade;
 
+import com.zaxxer.hikari.HikariDataSource;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
+import jakarta.inject.Singleton;
 import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** Provides the PostgreSQL database that a system property names to a {@link BuildNode}. */
 @Dependent
@@ -15,9 +16,11 @@ public class Database {
 
   @Produces
   @Named(NAME)
+  @Singleton
   DataSource source() {
-    PGSimpleDataSource source = new PGSimpleDataSource();
-    source.setURL(System.getProperty(URL));
+    HikariDataSource source = new HikariDataSource();
+    source.setJdbcUrl(System.getProperty(URL));
+    source.setMinimumIdle(1);
     return source;
   }
 }

@@ -364,8 +364,8 @@ class RollingUpgradeTest {
   void a_production_cluster_that_holds_the_format_level_returns_to_the_previous_build()
       throws IOException {
     try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
-      String[] here = production(server, "127.0.0.1");
-      String[] there = production(server, "127.0.0.2");
+      String[] here = BuildProcess.production(server, "127.0.0.1");
+      String[] there = BuildProcess.production(server, "127.0.0.2");
       int held = BuildProcess.PREVIOUS_LEVEL;
       BuildProcess old = kept(BuildProcess.ofThePreviousBuild("old", site, held, here));
       allAnswer(old, "put basket-", "1");
@@ -397,17 +397,6 @@ class RollingUpgradeTest {
       booksBecome("[a, b] [a, b] []", last);
       last.close();
     }
-  }
-
-  private static String[] production(DatabaseServer server, String address) {
-    return new String[] {
-      "-D" + Database.URL + "=" + server.url(),
-      "-Dsupervised.transport.data-source=" + Database.NAME,
-      "-Dsupervised.transport.bind-address=" + address,
-      "-Dsupervised.transport.secret=" + TOKEN,
-      "-Dsupervised.store.data-source=" + Database.NAME,
-      "-Dsupervised.store.on-failure=refuse"
-    };
   }
 
   private static void paysOnce(String key, int number, BuildProcess first, BuildProcess retry) {

@@ -1,0 +1,96 @@
+package io.supervised.tck.upgrade;
+
+import io.supervised.Entities;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/** Creates entities, leaves them until they are passivated, wakes them and deletes them. It checks every result, and never retries. */
+final class EntityLoad {
+
+  private static final int THREADS = 2;
+  private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final Entities<Visits> visits;
+  private final List<Thread> threads = new ArrayList<>();
+  private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+  private final AtomicLong lives = new AtomicLong();
+  private final AtomicLong longestNanos = new AtomicLong();
+  private volatile boolean stopped;
+
+  private record Resting(String id, long since) {}
+
+  EntityLoad(Entities<Visits> visits) {
+    this.visits = visits;
+  }
+
+  void start() {
+    while (threads.size() < THREADS) {
+      threads.add(new Thread(this::run));
+    }
+    threads.forEach(Thread::start);
+  }
+
+  private void run() {
+    Deque<Resting> resting = new ArrayDeque<>();
+    while (!stopped) {
+      String id = UUID.randomUUID().toString();
+      if (returns(1, () -> visits.get(id).add())
+          && returns(2, () -> visits.get(id).add())) {
+        resting.add(new Resting(id, System.nanoTime()));
+      }
+      while (!resting.isEmpty() && System.nanoTime() - resting.element().since() > REST_NANOS) {
+        end(resting.remove().id());
+      }
+      LockSupport.parkNanos(PACE_NANOS);
+    }
+    resting.forEach(entity -> end(entity.id()));
+  }
+
+  private void end(String id) {
+    if (returns(3, () -> visits.get(id).add()) && returns(true, () -> visits.delete(id))) {
+      lives.incrementAndGet();
+    }
+  }
+
+  private boolean returns(Object expected, Supplier<Object> operation) {
+    long begun = System.nanoTime();
+    Object result;
+    try {
+      result = operation.get();
+    } catch (RuntimeException failed) {
+      result = failed;
+    }
+    longestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
+    if (!expected.equals(result)) {
+      failures.add("expected " + expected + ", but got " + result);
+    }
+    return expected.equals(result);
+  }
+
+  /** The number of entities that have been woken and deleted. */
+  long lives() {
+    return lives.get();
+  }
+
+  /** Ends the remaining lives, and reports in one line. */
+  String stop() throws InterruptedException {
+    stopped = true;
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    return "%d failed, %d lives, longest wait %d ms %s"
+        .formatted(
+            failures.size(), lives(), TimeUnit.NANOSECONDS.toMillis(longestNanos.get()), failures)
+        .replace('\n', ' ');
+  }
+}
