@@ -19,7 +19,7 @@
 
   <properties>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <infinispan.version>16.1.4</infinispan.version>
+    <infinispan.version>16.3.3</infinispan.version>
     <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
   </properties>

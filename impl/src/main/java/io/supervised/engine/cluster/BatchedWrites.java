@@ -8,10 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import org.infinispan.AdvancedCache;
 import org.infinispan.functional.EntryView.ReadWriteEntryView;
+import org.infinispan.functional.FunctionalMap;
 import org.infinispan.functional.FunctionalMap.ReadWriteMap;
 import org.infinispan.functional.Param.LockingMode;
-import org.infinispan.functional.impl.FunctionalMapImpl;
-import org.infinispan.functional.impl.ReadWriteMapImpl;
 import org.infinispan.util.function.SerializableBiFunction;
 
 /**
@@ -26,8 +25,7 @@ final class BatchedWrites {
   private final ReadWriteMap<String, byte[]> map;
 
   BatchedWrites(AdvancedCache<String, byte[]> cache) {
-    this.map =
-        ReadWriteMapImpl.create(FunctionalMapImpl.create(cache)).withParams(LockingMode.TRY_LOCK);
+    this.map = FunctionalMap.create(cache).toReadWriteMap().withParams(LockingMode.TRY_LOCK);
   }
 
   /** Blocks until the members have the entries, and returns the keys whose write is confirmed. */

@@ -239,10 +239,7 @@ public final class Cluster {
     catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
     ContainerReplica replica = new ContainerReplica(cache, options.store(), direct);
     replica.attach();
-    if (!options
-        .distributed()) { // the replicas of a partitioned registry retain their copies themselves
-      new DisplacedCopy(cache, replica, map, events::verdict, senders).attach();
-    }
+    new DisplacedCopy(cache, replica, map, events::verdict, senders).attach();
     HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), events);
     cache.addListener(listener);
     listener.reportTopology();

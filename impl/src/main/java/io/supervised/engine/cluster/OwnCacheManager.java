@@ -95,6 +95,7 @@ final class OwnCacheManager {
   Cache<String, byte[]> start() {
     manager.defineConfiguration(CHILDREN, cacheConfiguration(options));
     Cache<String, byte[]> cache = startCache();
+    ConflictResolutionRetrier.computeChecksums(cache);
     resolution.attach(cache.getAdvancedCache());
     MergedWrites.enforce(cache);
     started = cache;
@@ -204,6 +205,7 @@ final class OwnCacheManager {
         .addStore(CustomStoreConfigurationBuilder.class)
         .customStoreClass(WriteThroughStore.class)
         .shared(store.isShared())
+        .purgeOnStartup(!store.isShared()) // Infinispan insists, and the store ignores it
         .segmented(false)
         .withProperties(properties);
     cache.expiration().disableReaper(); // nothing expires, and it would read all evicted entries

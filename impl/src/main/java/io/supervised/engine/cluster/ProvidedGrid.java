@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.BatchFailures;
+import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import org.infinispan.Cache;
@@ -84,6 +85,7 @@ final class ProvidedGrid implements Grid {
     manager.defineConfiguration(cacheName, OwnCacheManager.cacheConfiguration(options));
     defined = true;
     Cache<String, byte[]> cache = InitialTransfer.complete(manager.getCache(cacheName));
+    ConflictResolutionRetrier.computeChecksums(cache);
     DepartedListeners.ignore(cache);
     BatchFailures.report(cache);
     return cache;

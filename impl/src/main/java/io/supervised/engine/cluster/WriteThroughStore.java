@@ -111,6 +111,7 @@ public final class WriteThroughStore
     return CompletableFuture.completedStage(null);
   }
 
+  /** Keeps the entries, which Infinispan would purge at each start. */
   @Override
   public CompletionStage<Void> clear() {
     return CompletableFuture.completedStage(null);

@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.cluster.patch.ConnectionThreadFactory;
 import io.supervised.engine.cluster.patch.FixedStack;
 import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.GridTransport;
@@ -43,7 +42,7 @@ public final class GroupChannel {
     this(new JChannel(protocols(stack, sockets)), FORK);
     this.channel.setName(name);
     TP transport = channel.getProtocolStack().getTransport();
-    transport.setThreadFactory(new ConnectionThreadFactory(transport.getThreadFactory()));
+
     if (sockets.isSecure() && transport instanceof BasicTCP connections) {
       connections.setSocketFactory(new GridSocketFactory(sockets));
       connections.enableSuspectEvents(true);

@@ -54,14 +54,6 @@ public interface ClusterLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
-      id = 208,
-      value = "Infinispan %s is on the class path, but this version of Supervised was built and"
-          + " tested with %s. If the application needs its own copy, use the same minor version"
-          + " or move it to another archive: %s")
-  void otherGridLibrary(String found, String built, List<String> copies);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
       id = 209,
       value = "Infinispan is on the class path more than once; %s is used, but classes may be"
           + " loaded from the other copies. Remove all but one of %s")

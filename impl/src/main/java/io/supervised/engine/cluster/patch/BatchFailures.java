@@ -7,11 +7,10 @@ import org.infinispan.context.impl.FlagBitSets;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.interceptors.AsyncInterceptorChain;
 import org.infinispan.interceptors.DDAsyncInterceptor;
-import org.infinispan.interceptors.impl.InvocationContextInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a backup owner report that it has rejected a batch. In Infinispan 16.1, a write that must not wait for locks also fails silently, and
+ * Makes a backup owner report that it has rejected a batch. In Infinispan, a write that must not wait for locks also fails silently, and
  * a write of many keys passes that flag on. A backup owner that has installed a newer topology then discards the batch and replies with success.
  *
  * <p>Can be removed once Infinispan clears the flag in the commands that it sends, as it does for writes of one key.
@@ -23,7 +22,7 @@ public final class BatchFailures extends DDAsyncInterceptor {
   /** Applies to the batches that a running cache sends from now on. */
   public static void report(Cache<?, ?> cache) {
     ComponentRegistry.componentOf(cache, AsyncInterceptorChain.class)
-        .addInterceptorAfter(new BatchFailures(), InvocationContextInterceptor.class);
+        .addInterceptor(new BatchFailures(), 0);
   }
 
   @Override

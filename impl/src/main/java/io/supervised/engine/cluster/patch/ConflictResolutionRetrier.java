@@ -5,26 +5,28 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.infinispan.AdvancedCache;
+import org.infinispan.Cache;
 import org.infinispan.conflict.impl.InternalConflictManager;
+import org.infinispan.conflict.impl.SegmentHashTracker;
 import org.infinispan.factories.ComponentRegistry;
-import org.infinispan.factories.KnownComponentNames;
 import org.infinispan.factories.impl.BasicComponentRegistry;
+import org.infinispan.interceptors.AsyncInterceptorChain;
+import org.infinispan.interceptors.impl.SegmentHashInterceptor;
 import org.infinispan.remoting.transport.Address;
 import org.infinispan.remoting.transport.Transport;
 import org.infinispan.topology.CacheTopology;
 import org.infinispan.topology.ClusterTopologyManager;
 import org.infinispan.topology.ClusterTopologyManager.ClusterManagerStatus;
+import org.infinispan.util.concurrent.BlockingManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On the coordinator, repeats a conflict resolution until it has succeeded within one view and the replicas agree. Infinispan 16.1 treats one as
+ * On the coordinator, repeats a conflict resolution until it has succeeded within one view and the replicas agree. Infinispan treats one as
  * complete that has failed, was cancelled by a shutdown, or could not write an entry. Thread-safe.
  *
  * <p>Can be removed together with {@link MergeStrategy}.
@@ -46,6 +48,22 @@ public final class ConflictResolutionRetrier {
     void onConflict(Consumer<Object> listener);
   }
 
+  /**
+   * Makes a merge compute the checksums of segments from their entries. Infinispan would use those that an interceptor maintains, which direct writes
+   * bypass, and would skip segments that differ. To be called before the first direct write, and before {@link #attach}.
+   */
+  public static void computeChecksums(Cache<?, ?> cache) {
+    ComponentRegistry.componentOf(cache, AsyncInterceptorChain.class)
+        .removeInterceptor(SegmentHashInterceptor.class);
+    BasicComponentRegistry components =
+        ComponentRegistry.componentOf(cache, BasicComponentRegistry.class);
+    // a tracker that is never started is disabled
+    components.replaceComponent(
+        SegmentHashTracker.class.getName(), new SegmentHashTracker(), false);
+    components.wireDependencies(
+        ComponentRegistry.componentOf(cache, InternalConflictManager.class), false);
+  }
+
   /** Applies to the resolutions of a running cache from now on. */
   @SuppressWarnings("unchecked") // the declared parameters
   public void attach(AdvancedCache<?, ?> cache) {
@@ -62,7 +80,7 @@ public final class ConflictResolutionRetrier {
   private CompletionStage<Void> start(Resolution resolution) {
     abandon();
     current.set(resolution);
-    resolution.attempt();
+    resolution.schedule(0);
     return resolution.done;
   }
 
@@ -71,6 +89,7 @@ public final class ConflictResolutionRetrier {
     Resolution abandoned = current.getAndSet(null);
     if (abandoned != null) {
       // It may be waiting for a node that has left, and the next one queues behind it.
+      abandoned.conflicts.cancelConflictResolution();
       abandoned.conflicts.getStateReceiver().cancelRequests();
     }
   }
@@ -106,14 +125,15 @@ public final class ConflictResolutionRetrier {
           && cache.getStatus().allowInvocations();
     }
 
-    void attempt() {
+    /** Blocks while it computes the checksums of this node. */
+    private void attempt() {
       if (isStillNeeded()) {
         int view = transport.getViewId();
         long begun = System.nanoTime();
         Set<Object> differing = ConcurrentHashMap.newKeySet();
         policy().onConflict(differing::add);
-        var unused = conflicts
-            .resolveConflicts(topology, preferred)
+        var unused = CompletableFuture.completedStage(topology)
+            .thenCompose(merged -> conflicts.resolveConflicts(merged, preferred)) // may also throw
             .whenComplete((nothing, failure) -> onAttemptEnded(view, begun, differing, failure));
       }
     }
@@ -170,11 +190,9 @@ public final class ConflictResolutionRetrier {
       PrivateField.CONFLICT_TIMEOUT.set(conflicts, Math.max(limit, millis));
     }
 
-    private void schedule(long delayMillis) {
-      Future<?> unused = ComponentRegistry.of(cache)
-          .getComponent(
-              ScheduledExecutorService.class, KnownComponentNames.TIMEOUT_SCHEDULE_EXECUTOR)
-          .schedule(this::attempt, delayMillis, TimeUnit.MILLISECONDS);
+    void schedule(long delayMillis) {
+      var unused = ComponentRegistry.componentOf(cache, BlockingManager.class)
+          .scheduleRunBlocking(this::attempt, delayMillis, TimeUnit.MILLISECONDS, "merge");
     }
   }
 }

@@ -11,7 +11,7 @@ import org.infinispan.remoting.transport.jgroups.SuspectException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a write succeed although the node of a clustered listener has left. Infinispan 16.1 keeps the listener of a node that has stopped its
+ * Lets a write succeed although the node of a clustered listener has left. Infinispan keeps the listener of a node that has stopped its
  * cache until the view changes, and fails each write whose event that node does not accept. The sender then waits for the next topology. If the
  * departure needs no rebalance, none follows, and the write blocks its key until the remote timeout.
  *

@@ -4,16 +4,10 @@ import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.spill.Spiller;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.infinispan.Cache;
-import org.infinispan.commons.util.IntSets;
 import org.infinispan.conflict.impl.InternalConflictManager;
-import org.infinispan.conflict.impl.StateReceiver;
-import org.infinispan.container.entries.InternalCacheEntry;
-import org.infinispan.container.impl.AbstractDelegatingInternalDataContainer;
 import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.factories.impl.BasicComponentRegistry;
@@ -24,9 +18,7 @@ import org.infinispan.persistence.manager.PersistenceManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes Infinispan's data container consist of {@link EvictingSegment}s. Infinispan 16.1 has no setting for that,
- * and reads the whole container for each segment of a merge.
- * Public for Infinispan. Thread-safe.
+ * Makes Infinispan's data container consist of {@link EvictingSegment}s. Infinispan has no setting for that. Public for Infinispan. Thread-safe.
  *
  * <p>Can be removed once the maps of a data container are configurable.
  */
@@ -45,10 +37,6 @@ public final class EvictingContainer {
     container = components.getComponent(InternalDataContainer.class).wired();
     conflicts = components.getComponent(InternalConflictManager.class).wired();
     segments = (AtomicReferenceArray<@Nullable Object>) PrivateField.SEGMENTS.get(container);
-
-    Object receiver = components.getComponent(StateReceiver.class).wired();
-    Map<Integer, ?> requests = (Map<Integer, ?>) PrivateField.REQUESTED_SEGMENTS.get(receiver);
-    PrivateField.RECEIVER_CONTAINER.set(receiver, new RequestedSegments(requests.keySet()));
 
     Supplier<Object> supplier = () -> new EvictingSegment(eviction.newSegment());
     PrivateField.SEGMENT_SUPPLIER.set(container, supplier);
@@ -98,26 +86,5 @@ public final class EvictingContainer {
         * cache.getCacheManager().getMembers().size();
     PrivateField.CONFLICT_TIMEOUT.set(
         conflicts, cache.getCacheConfiguration().clustering().stateTransfer().timeout() + entries);
-  }
-
-  /** For each segment of a merge, Infinispan would read the whole container, and so the whole spill file. */
-  private final class RequestedSegments
-      extends AbstractDelegatingInternalDataContainer<Object, Object> {
-
-    private final Set<Integer> requested;
-
-    RequestedSegments(Set<Integer> requested) {
-      this.requested = requested;
-    }
-
-    @Override
-    protected InternalDataContainer<Object, Object> delegate() {
-      return container;
-    }
-
-    @Override
-    public void forEach(Consumer<? super InternalCacheEntry<Object, Object>> action) {
-      requested.forEach(segment -> container.forEach(IntSets.immutableSet(segment), action));
-    }
   }
 }

@@ -17,11 +17,10 @@ import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JGroups membership protocol, extended to deliver views in the order in which it installs them. JGroups alone can reorder two views
- * that arrive in quick succession. The channel and its flow control then use the older view, and send nothing to members that are only in
- * the newer one. Public for JGroups, which creates it.
+ * The JGroups membership protocol, extended to report that other members had excluded this node, and to repeat a view. Public for JGroups, which
+ * creates it.
  *
- * <p>{@link #installView} needs its lock only before JGroups 5.5.7. The class can be removed together with {@link
+ * <p>Can be removed together with {@link
  * DiscardedRequestRetrier}, {@link StalledTopologyMonitor} and {@link GridMerger}.
  */
 public final class GridMembership extends GMS {

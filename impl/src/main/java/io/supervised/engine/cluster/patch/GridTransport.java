@@ -149,9 +149,13 @@ public final class GridTransport extends TCP {
     return stack.findProtocol(GridMembership.class);
   }
 
+  /**
+   * Suppresses the marker that JGroups writes before it closes a connection. That write blocks behind a sender that a network partition has stalled,
+   * and can fall into the middle of its frame.
+   */
   @Override
   public void connectionEstablished(Connection opened) {
-    CloseMarker.setSuppressed(opened, true);
+    opened.setClosedGracefully(true);
   }
 
   /**
@@ -169,7 +173,7 @@ public final class GridTransport extends TCP {
         && is_member.test((PhysicalAddress) closed.peerAddress())) {
       threads.execute(() -> {
         if (!canReconnect(closed.peerAddress())) {
-          CloseMarker.setSuppressed(closed, false); // or JGroups would take the close for graceful
+          closed.setClosedGracefully(false); // or JGroups would take the close for graceful
           super.connectionClosed(closed);
         }
       });

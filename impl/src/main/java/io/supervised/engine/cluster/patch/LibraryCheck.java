@@ -34,11 +34,8 @@ public record LibraryCheck(ClassLoader loader, String infinispan, String jgroups
   static final Map<String, String> CLASSES = Map.of(
       "infinispan-core", CORE, "infinispan-commons", "org/infinispan/commons/CacheException.class");
 
-  /** 16.0 is untested, but has every member that a node uses. {@code PatchLinkageTest} shows what another version lacks. */
-  private static final List<String> INFINISPAN_VERSIONS = List.of("16.0", "16.1");
-
-  /** 5.5.2 and the later patch releases. */
-  private static final String JGROUPS_VERSIONS = "5[.]5[.](?![01]\\b).*";
+  /** 5.5.7 and the later patch releases. */
+  private static final String JGROUPS_VERSIONS = "5[.]5[.](?![0-6]\\b).*";
 
   public static LibraryCheck detect() {
     return new LibraryCheck(
@@ -49,19 +46,19 @@ public record LibraryCheck(ClassLoader loader, String infinispan, String jgroups
   }
 
   /**
-   * Logs at most one warning, about duplicate copies of Infinispan or an untested minor version.
+   * Logs a warning if there are several copies of Infinispan.
    *
    * @throws StartupException if the node cannot work with these libraries
    */
   public void verify() {
     requireMatchingJars();
-    if (!INFINISPAN_VERSIONS.contains(minor(infinispan))) {
+    if (!minor(infinispan).equals(minor(built))) {
       throw ClusterLog.LOG.unsupportedLibrary(
           "Infinispan", infinispan, copies(CORE), minor(built) + ".x");
     }
     if (!jgroups.matches(JGROUPS_VERSIONS)) {
       throw ClusterLog.LOG.unsupportedLibrary(
-          "JGroups", jgroups, copies(CHANNEL), "5.5.2 or a later 5.5.x");
+          "JGroups", jgroups, copies(CHANNEL), "5.5.7 or a later 5.5.x");
     }
     try {
       Stream.of(PrivateField.values()).forEach(PrivateField::resolve);
@@ -72,8 +69,6 @@ public record LibraryCheck(ClassLoader loader, String infinispan, String jgroups
     List<String> copies = copies(CORE);
     if (copies.size() > 1) {
       ClusterLog.LOG.severalGridLibraries(infinispan, copies);
-    } else if (!minor(infinispan).equals(minor(built))) {
-      ClusterLog.LOG.otherGridLibrary(infinispan, built, copies);
     }
   }
 

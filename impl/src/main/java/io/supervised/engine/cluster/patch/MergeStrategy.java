@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Lets evicted nodes join as empty members if the {@link RejoinRule} allows it. Infinispan alone would compare all replicas while no write is
  * acknowledged.
  *
- * <p>Otherwise keeps the registry in the conflict resolution phase until its replicas agree. Infinispan 16.1 ends the phase early if the members change, and
+ * <p>Otherwise keeps the registry in the conflict resolution phase until its replicas agree. Infinispan ends the phase early if the members change, and
  * abandons the resolution at the next merge or change of coordinator. A stale replica would then count as current.
  *
  * <p>Can be removed, with {@link ConflictResolutionRetrier}, once Infinispan lets an application choose the partitions to merge, and resumes an interrupted conflict resolution.
@@ -217,7 +217,8 @@ public final class MergeStrategy extends PreferAvailabilityStrategy {
         topology,
         status.getStableTopology(),
         status.getAvailabilityMode(),
-        status.joinedMembers());
+        status.joinedMembers(),
+        status.previousMembers());
   }
 
   /** An update of the members resets the phase. The resolution updates them itself, when it restarts or ends. */

@@ -16,7 +16,7 @@ import org.infinispan.topology.CacheTopology.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a merged entry that Infinispan has discarded although it is newer than this replica's. Infinispan 16.1 discards it if the replica
+ * Applies a merged entry that Infinispan has discarded although it is newer than this replica's. Infinispan discards it if the replica
  * has written the key since it began to track writes, which it does not reset when a conflict resolution is interrupted. The replicas would
  * then never agree, and {@link ConflictResolutionRetrier} would block all writes indefinitely.
  *

@@ -9,7 +9,7 @@ import org.infinispan.statetransfer.OutdatedTopologyException;
 import org.infinispan.util.concurrent.CommandAckCollector;
 
 /**
- * Has a distributed cache retry the writes that still wait for their backups when the topology changes. Infinispan 16.1 can miss such an
+ * Has a distributed cache retry the writes that still wait for their backups when the topology changes. Infinispan can miss such an
  * acknowledgement, and then holds the key until the remote timeout. Can be removed once it retries by itself. Public for Infinispan.
  */
 @Listener

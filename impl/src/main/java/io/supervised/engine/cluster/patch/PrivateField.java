@@ -1,14 +1,11 @@
 package io.supervised.engine.cluster.patch;
 
 import java.lang.reflect.Field;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import org.infinispan.conflict.impl.DefaultConflictManager;
-import org.infinispan.conflict.impl.StateReceiverImpl;
 import org.infinispan.container.impl.DefaultSegmentedDataContainer;
-import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.partitionhandling.impl.AvailabilityStrategy;
 import org.infinispan.remoting.transport.impl.RequestRepository;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
@@ -23,9 +20,7 @@ enum PrivateField {
   CONFLICT_TIMEOUT(DefaultConflictManager.class, "conflictTimeout", long.class),
   PENDING_REQUESTS(JGroupsTransport.class, "requests", RequestRepository.class),
   SEGMENTS(DefaultSegmentedDataContainer.class, "maps", AtomicReferenceArray.class),
-  SEGMENT_SUPPLIER(DefaultSegmentedDataContainer.class, "mapSupplier", Supplier.class),
-  REQUESTED_SEGMENTS(StateReceiverImpl.class, "requestMap", ConcurrentHashMap.class),
-  RECEIVER_CONTAINER(StateReceiverImpl.class, "dataContainer", InternalDataContainer.class);
+  SEGMENT_SUPPLIER(DefaultSegmentedDataContainer.class, "mapSupplier", Supplier.class);
 
   private final Class<?> owner;
   private final String name;

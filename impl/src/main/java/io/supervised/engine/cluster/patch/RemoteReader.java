@@ -12,7 +12,7 @@ import org.infinispan.commons.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the reads of a distributed cache, and repeats them after a topology change. In Infinispan 16.1, a read that is in flight during
+ * Bounds the reads of a distributed cache, and repeats them after a topology change. In Infinispan, a read that is in flight during
  * successive merges can outlast the remote timeout, and a synchronous {@code get} then blocks its thread. Thread-safe.
  *
  * <p>Can be removed once Infinispan applies the remote timeout to a read as a whole.

@@ -32,9 +32,10 @@ public final class SocketFailureDetector extends FD_SOCK2 {
     setId(ClassConfigurator.getProtocolId(FD_SOCK2.class));
   }
 
+  /** As {@link GridTransport#connectionEstablished}. */
   @Override
   public void connectionEstablished(Connection opened) {
-    CloseMarker.setSuppressed(opened, true);
+    opened.setClosedGracefully(true);
   }
 
   @Override

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Probes a suspected member until it answers or leaves the view. It counts unanswered probes instead of time, so a pause of this process
  * convicts no member. Public for JGroups, which creates it.
  *
- * <p>Can be removed once VERIFY_SUSPECT2 repeats a lost probe, and repeats a suspicion that the membership drops during a merge. Version 5.5.2 also
- * cuts the timeout short, because it compares two different clocks.
+ * <p>Can be removed once VERIFY_SUSPECT2 repeats a lost probe, and repeats a suspicion that the membership drops during a merge.
  */
 public final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
@@ -41,10 +40,9 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
   public SuspectVerifier() {
     setId(ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class));
-    running = true; // keeps 5.5.2 from starting its own task at the first probe
   }
 
-  /** Keeps 5.5.7 from starting its own task. */
+  /** Keeps JGroups from starting its own task. */
   @Override
   public void start() {}
 

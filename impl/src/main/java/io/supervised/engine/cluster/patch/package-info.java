@@ -12,7 +12,7 @@
  *   <li>Infinispan's data container: {@code EvictingContainer}.
  * </ul>
  *
- * <p>All reflection is in {@code PrivateField}, {@code InterceptedMethod} and {@code CloseMarker}. {@code PatchLinkageTest} resolves those members and every override
+ * <p>All reflection is in {@code PrivateField} and {@code InterceptedMethod}. {@code PatchLinkageTest} resolves those members and every override
  * against the libraries.
  *
  * <p>The classes run on the threads and timers of the libraries. Only {@code GridTransport} and {@code SocketFailureDetector} add threads, which

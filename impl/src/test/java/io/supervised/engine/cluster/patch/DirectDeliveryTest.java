@@ -141,7 +141,7 @@ class DirectDeliveryTest {
         public void receive(UUID from, byte[] bytes, int offset, int length) {
           arrivals.add(new Arrival(
               ByteBuffer.wrap(bytes).getInt(offset),
-              Thread.currentThread().getName().startsWith(ConnectionThreadFactory.RECEIVER)));
+              Thread.currentThread().getName().startsWith("Connection.Receiver")));
           afterFrame.run();
         }
 

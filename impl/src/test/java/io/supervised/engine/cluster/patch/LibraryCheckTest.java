@@ -38,56 +38,46 @@ class LibraryCheckTest {
     LibraryCheck detected = LibraryCheck.detect();
     detected.verify();
     assertThat(detected.infinispan()).isEqualTo(detected.built());
-    assertThat(log.with("SUPV00208", "SUPV00209")).isEmpty();
+    assertThat(log.with("SUPV00209")).isEmpty();
   }
 
   @Test
   void other_patch_releases_are_accepted_without_a_warning() throws IOException {
-    check("16.1.9", "5.5.2.Final (Alpe d'Huez)", jar(CORE, "16.1.9"), jar(COMMONS, "16.1.9"));
-    assertThat(log.with("SUPV00208", "SUPV00209")).isEmpty();
-  }
-
-  @Test
-  void an_untested_minor_version_that_links_is_reported_with_its_location() throws IOException {
-    check("16.0.8", JGROUPS, jar(CORE, "16.0.8"), jar(COMMONS, "16.0.8"));
-    assertThat(log.with("SUPV00208"))
-        .singleElement()
-        .asString()
-        .startsWith("WARN")
-        .contains("16.1.4", CORE + "-16.0.8");
+    check("16.3.9", "5.5.10.Final (Alpe d'Huez)", jar(CORE, "16.3.9"), jar(COMMONS, "16.3.9"));
+    assertThat(log.with("SUPV00209")).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"15.2.6.Final", "16.2.2", "16.3.3", "16.10.0", "17.0.0"})
+  @ValueSource(strings = {"15.2.6.Final", "16.1.4", "16.2.2", "16.30.0", "17.0.0"})
   void an_infinispan_that_cannot_work_is_refused_with_its_location(String version) {
     assertThatThrownBy(() -> check(version, JGROUPS, jar(CORE, version), jar(COMMONS, version)))
         .isInstanceOf(StartupException.class)
-        .hasMessageContainingAll("SUPV02751", CORE + "-" + version, "16.1.x");
+        .hasMessageContainingAll("SUPV02751", CORE + "-" + version, "16.3.x");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"5.4.5.Final", "5.5.1.Final", "5.6.0.Final"})
+  @ValueSource(strings = {"5.4.5.Final", "5.5.6.Final", "5.6.0.Final"})
   void a_jgroups_that_cannot_work_is_refused(String version) {
-    assertThatThrownBy(() -> check("16.1.4", version))
+    assertThatThrownBy(() -> check("16.3.3", version))
         .isInstanceOf(StartupException.class)
         .hasMessageContainingAll("SUPV02751", version, "5.5.x");
   }
 
   @Test
   void two_copies_are_reported_with_their_locations_in_one_message() throws IOException {
-    check("16.0.8", JGROUPS, jar(CORE, "16.0.8"), jar(COMMONS, "16.0.8"), jar(CORE, "16.1.4"));
-    assertThat(log.with("SUPV00208", "SUPV00209"))
+    check("16.3.3", JGROUPS, jar(CORE, "16.3.3"), jar(COMMONS, "16.3.3"), jar(CORE, "16.0.8"));
+    assertThat(log.with("SUPV00209"))
         .singleElement()
         .asString()
-        .contains("SUPV00209", CORE + "-16.0.8", CORE + "-16.1.4");
+        .contains("SUPV00209", CORE + "-16.0.8", CORE + "-16.3.3");
   }
 
   @Test
   void different_minor_versions_are_refused_with_their_jars() {
-    assertThatThrownBy(() -> check(jar(CORE, "16.1.4"), jar(COMMONS, "16.0.9")))
+    assertThatThrownBy(() -> check(jar(CORE, "16.3.3"), jar(COMMONS, "16.0.9")))
         .isInstanceOf(StartupException.class)
         .hasMessageContainingAll(
-            "SUPV02750", CORE + "-16.1.4", COMMONS + "-16.0.9", "supervised-bom");
+            "SUPV02750", CORE + "-16.3.3", COMMONS + "-16.0.9", "supervised-bom");
   }
 
   @Test
@@ -108,12 +98,12 @@ class LibraryCheckTest {
   }
 
   private static void check(URL... jars) throws IOException {
-    check("16.1.4", JGROUPS, jars);
+    check("16.3.3", JGROUPS, jars);
   }
 
   private static void check(String infinispan, String jgroups, URL... jars) throws IOException {
     try (URLClassLoader loader = new URLClassLoader(jars, null)) {
-      new LibraryCheck(loader, infinispan, jgroups, "16.1.4").verify();
+      new LibraryCheck(loader, infinispan, jgroups, "16.3.3").verify();
     }
   }
 

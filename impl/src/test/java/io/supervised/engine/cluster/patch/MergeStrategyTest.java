@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.infinispan.AdvancedCache;
+import org.infinispan.commands.remote.CacheRpcCommand;
 import org.infinispan.commands.write.PutKeyValueCommand;
 import org.infinispan.commons.CacheException;
 import org.infinispan.conflict.impl.DefaultConflictManager;
@@ -35,6 +36,10 @@ import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.interceptors.AsyncInterceptorChain;
 import org.infinispan.interceptors.DDAsyncInterceptor;
 import org.infinispan.partitionhandling.AvailabilityMode;
+import org.infinispan.remoting.rpc.RpcManager;
+import org.infinispan.remoting.rpc.RpcOptions;
+import org.infinispan.remoting.transport.Address;
+import org.infinispan.remoting.transport.ResponseCollector;
 import org.infinispan.remoting.transport.Transport;
 import org.infinispan.topology.CacheTopology;
 import org.infinispan.topology.LocalTopologyManager;
@@ -255,10 +260,11 @@ class MergeStrategyTest {
     held.forEach(request -> request.completeExceptionally(new CacheException("no replicas")));
   }
 
-  private static InternalConflictManager<?, ?> conflicts(TestGrid grid) {
+  static InternalConflictManager<?, ?> conflicts(TestGrid grid) {
     return ComponentRegistry.of(grid.cache()).getConflictManager().running();
   }
 
+  @SuppressWarnings("unchecked") // the declared parameters
   private void holdComparisons(TestGrid grid) throws ReflectiveOperationException {
     InternalConflictManager<?, ?> conflicts = conflicts(grid);
     StateReceiver<?, ?> receiver = conflicts.getStateReceiver();
@@ -272,8 +278,34 @@ class MergeStrategyTest {
     };
     Method replicas = StateReceiver.class.getMethod(
         "getAllReplicasForSegment", int.class, LocalizedCacheTopology.class, long.class);
-    Field field = DefaultConflictManager.class.getDeclaredField("stateReceiver");
+    replace(conflicts, "stateReceiver", InterceptedMethod.intercept(replicas, receiver, request));
+    // without checksums, Infinispan requests each segment
+    RpcManager calls = grid.cache().getAdvancedCache().getRpcManager();
+    Method invoke = RpcManager.class.getMethod(
+        "invokeCommand",
+        Address.class,
+        CacheRpcCommand.class,
+        ResponseCollector.class,
+        RpcOptions.class);
+    replace(
+        conflicts,
+        "rpcManager",
+        InterceptedMethod.intercept(
+            invoke,
+            calls,
+            arguments -> holding
+                ? CompletableFuture.failedFuture(new CacheException("no checksums"))
+                : calls.invokeCommand(
+                    (Address) arguments[0],
+                    (CacheRpcCommand) arguments[1],
+                    (ResponseCollector<Address, ?>) arguments[2],
+                    (RpcOptions) arguments[3])));
+  }
+
+  static void replace(InternalConflictManager<?, ?> conflicts, String component, Object next)
+      throws ReflectiveOperationException {
+    Field field = DefaultConflictManager.class.getDeclaredField(component);
     field.setAccessible(true);
-    field.set(conflicts, InterceptedMethod.intercept(replicas, receiver, request));
+    field.set(conflicts, next);
   }
 }

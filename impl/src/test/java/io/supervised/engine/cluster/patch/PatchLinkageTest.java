@@ -21,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.infinispan.Cache;
 import org.jgroups.JChannel;
-import org.jgroups.blocks.cs.Connection;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -87,19 +86,12 @@ class PatchLinkageTest {
   }
 
   @Test
-  void a_close_marker_can_be_suppressed_if_jgroups_has_one() {
-    boolean hasMarker = Stream.of(Connection.class.getMethods())
-        .anyMatch(method -> method.getName().equals("close") && method.getParameterCount() > 0);
-    assertThat(CloseMarker.SETTER.isPresent()).isEqualTo(hasMarker);
-  }
-
-  @Test
   void no_other_class_uses_reflection() {
     assertThat(ours)
         .filteredOn(type -> references(type)
             .anyMatch(member -> member.owner().matches("java/lang/reflect/(Field|Method|Proxy)")))
         .extracting(type -> type.name.substring(AREA.length()))
-        .containsOnly("/patch/PrivateField", "/patch/InterceptedMethod", "/patch/CloseMarker");
+        .containsOnly("/patch/PrivateField", "/patch/InterceptedMethod");
   }
 
   @Test
@@ -145,8 +137,7 @@ class PatchLinkageTest {
 
   @Test
   void the_libraries_contain_the_texts_that_patches_match() {
-    assertThat(new String(bytes("org/jgroups/blocks/cs/TcpConnection$Receiver"), ISO_8859_1))
-        .contains(ConnectionThreadFactory.RECEIVER);
+
     assertThat(new String(bytes("org/infinispan/util/logging/events/Messages_$bundle"), ISO_8859_1))
         .contains(GridEventLogger.SPLIT_BRAIN + ": Lost at least half");
   }
