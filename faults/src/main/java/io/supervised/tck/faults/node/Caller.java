@@ -6,7 +6,8 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
-import io.supervised.tck.faults.history.Life;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -25,21 +26,29 @@ final class Caller implements Runnable {
   private final Child<Counter> counter;
   private final String id;
   private final int pauseMillis;
+  private final Path sign;
   private final EventLog log;
+  private boolean sawFaults;
 
-  private Caller(Child<Counter> counter, String id, int pauseMillis, EventLog log) {
+  private Caller(Child<Counter> counter, String id, int pauseMillis, Path sign, EventLog log) {
     this.counter = counter;
     this.id = id;
     this.pauseMillis = pauseMillis;
+    this.sign = sign;
     this.log = log;
   }
 
   /** Begins to call, until the process ends. */
-  static void start(
-      ClusterSupervisor node, String counter, Life life, int pauseMillis, EventLog log) {
+  static void start(ClusterSupervisor node, String counter, NodeSettings settings, EventLog log) {
     Child<Counter> child = node.child(Counter.class, counter).within(DEADLINE);
-    Thread thread =
-        new Thread(new Caller(child, life.toString(), pauseMillis, log), "caller-" + counter);
+    Thread thread = new Thread(
+        new Caller(
+            child,
+            settings.life().toString(),
+            settings.load().callMillis(),
+            settings.folder().resolve(Load.SIGN_OF_UNREST),
+            log),
+        "caller-" + counter);
     thread.setDaemon(true);
     thread.start();
   }
@@ -51,7 +60,7 @@ final class Caller implements Runnable {
         if (calls % CALLS_FOR_A_READING == 0) {
           read();
         }
-        if (increment(number)) {
+        if (!isOnlyRead() && increment(number)) {
           number++;
         }
         TimeUnit.MILLISECONDS.sleep(pauseMillis);
@@ -59,6 +68,13 @@ final class Caller implements Runnable {
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** About half of the counters are only read once the faults have ended, because a further write would repair a stale replica. */
+  private boolean isOnlyRead() {
+    boolean faults = Files.exists(sign);
+    sawFaults |= faults;
+    return sawFaults && !faults && counter.name().hashCode() % 2 == 0;
   }
 
   /** Whether the next one may be asked for. */

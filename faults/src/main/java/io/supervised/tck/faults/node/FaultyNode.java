@@ -55,13 +55,9 @@ public final class FaultyNode {
       System.exit(Checker.COULD_NOT_JOIN);
     }
     log.write(EventKind.JOINED, node.localNode().incarnation().toString());
-    Load load = settings.load();
-    settings
-        .counters()
-        .names()
-        .forEach(name -> Caller.start(node, name, settings.life(), load.callMillis(), log));
+    settings.counters().names().forEach(name -> Caller.start(node, name, settings, log));
     Unrest.start(node, settings);
-    UsageLog.start(log, load);
+    UsageLog.start(log, settings.load());
     System.in.transferTo(OutputStream.nullOutputStream());
     log.write(EventKind.STOPPING);
     node.close();

@@ -9,7 +9,7 @@ package io.supervised.tck.faults.node;
  */
 public record Load(int callMillis, int unrestMillis, int usageMillis) {
 
-  /** Children are moved and crash only while this file is in the folder of the run. */
+  /** This file is in the folder of the run during the faults. Children are moved and crash only then. */
   public static final String SIGN_OF_UNREST = "unrest";
 
   /** Callers alone, for all of them some hundred calls a second. */
