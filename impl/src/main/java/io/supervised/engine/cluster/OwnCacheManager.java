@@ -5,7 +5,7 @@ import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.cluster.patch.GridEventLogger;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import io.supervised.engine.cluster.patch.MergeStrategy;
-import io.supervised.engine.cluster.patch.MergedWrites;
+import io.supervised.engine.cluster.patch.WriteTracking;
 import io.supervised.engine.core.RejoinRule.Verdict;
 import io.supervised.engine.registry.store.Store;
 import java.util.List;
@@ -97,7 +97,7 @@ final class OwnCacheManager {
     Cache<String, byte[]> cache = startCache();
     ConflictResolutionRetrier.computeChecksums(cache);
     resolution.attach(cache.getAdvancedCache());
-    MergedWrites.enforce(cache);
+    WriteTracking.correct(cache);
     started = cache;
     return cache;
   }

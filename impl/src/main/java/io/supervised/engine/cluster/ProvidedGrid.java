@@ -8,6 +8,7 @@ import io.supervised.engine.cluster.patch.BatchFailures;
 import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.InitialTransfer;
+import io.supervised.engine.cluster.patch.WriteTracking;
 import org.infinispan.Cache;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.lifecycle.ComponentStatus;
@@ -86,6 +87,7 @@ final class ProvidedGrid implements Grid {
     defined = true;
     Cache<String, byte[]> cache = InitialTransfer.complete(manager.getCache(cacheName));
     ConflictResolutionRetrier.computeChecksums(cache);
+    WriteTracking.correct(cache);
     DepartedListeners.ignore(cache);
     BatchFailures.report(cache);
     return cache;

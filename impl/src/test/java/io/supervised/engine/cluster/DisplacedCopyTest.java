@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.infinispan.context.Flag;
 import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.statetransfer.CommitManager;
 import org.infinispan.topology.LocalTopologyManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +39,11 @@ class DisplacedCopyTest {
   private TestGrid returning;
 
   private void cutOffOneNode(boolean partitioned) throws Exception {
+    start(partitioned);
+    cutOffAndWrite();
+  }
+
+  private void start(boolean partitioned) throws Exception {
     for (NodePorts endpoint : endpoints) {
       TestGrid grid = new TestGrid(endpoint, endpoints, partitioned);
       grids.add(grid);
@@ -53,6 +60,9 @@ class DisplacedCopyTest {
     majority = grids.subList(0, 2);
     returning = grids.get(2);
     awaitCommonTopology(grids);
+  }
+
+  private void cutOffAndWrite() throws Exception {
     returning.cache().put("changed", TestFrames.running(1));
     cutOff(returning, majority);
     majority.get(0).cache().put("changed", TestFrames.running(2));
@@ -81,6 +91,21 @@ class DisplacedCopyTest {
         .allSatisfy(grid -> assertThat(entries(grid))
             .containsOnlyKeys("changed")
             .containsEntry("changed", TestFrames.running(2)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_node_receives_an_entry_that_it_wrote_during_an_interrupted_merge(boolean partitioned)
+      throws Exception {
+    start(partitioned);
+    ComponentRegistry.componentOf(returning.cache(), CommitManager.class)
+        .startTrack(Flag.PUT_FOR_STATE_TRANSFER); // as a conflict resolution does when it begins
+    cutOffAndWrite();
+
+    heal(grids);
+    awaitCommonTopology(grids);
+
+    assertThat(entries(returning)).containsEntry("changed", TestFrames.running(2));
   }
 
   @Test

@@ -114,11 +114,18 @@ class PatchLinkageTest {
     assertThat(subclassesOfLibraries())
         .flatMap(type -> type.methods.stream()
             .filter(method -> mayOverride(type, method))
+            .filter(method -> !isListener(method))
             .map(method -> method.name + method.desc)
             .filter(signature -> !isCalled(type, signature, usedByUs))
             .map(signature -> type.name + "." + signature)
             .toList())
         .isEmpty();
+  }
+
+  private static boolean isListener(MethodNode method) {
+    return method.visibleAnnotations != null
+        && method.visibleAnnotations.stream()
+            .anyMatch(annotation -> annotation.desc.startsWith("Lorg/infinispan/notifications/"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.supervised.engine.registry.EntryCodec;
 import org.infinispan.Cache;
 import org.infinispan.commands.write.PutKeyValueCommand;
 import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.context.Flag;
 import org.infinispan.context.InvocationContext;
 import org.infinispan.context.impl.FlagBitSets;
 import org.infinispan.distribution.DistributionManager;
@@ -12,31 +13,53 @@ import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.interceptors.AsyncInterceptorChain;
 import org.infinispan.interceptors.DDAsyncInterceptor;
 import org.infinispan.interceptors.impl.EntryWrappingInterceptor;
+import org.infinispan.notifications.Listener;
+import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
+import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.statetransfer.CommitManager;
 import org.infinispan.topology.CacheTopology.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a merged entry that Infinispan has discarded although it is newer than this replica's. Infinispan discards it if the replica
- * has written the key since it began to track writes, which it does not reset when a conflict resolution is interrupted. The replicas would
- * then never agree, and {@link ConflictResolutionRetrier} would block all writes indefinitely.
+ * Keeps Infinispan from discarding entries that this replica needs. During a merge or a state transfer, Infinispan tracks the keys that a replica
+ * writes, and discards the entries that arrive for them. It does not reset that record when a conflict resolution is interrupted. The replicas of a
+ * later merge would then never agree, and a later state transfer would omit entries. Public for Infinispan.
  *
- * <p>Can be removed once Infinispan consults the merge policy before it discards a merged entry.
+ * <p>Can be removed once Infinispan consults the merge policy before it discards a merged entry, and forgets the writes of segments that it has lost.
  */
-public final class MergedWrites extends DDAsyncInterceptor {
+@Listener
+public final class WriteTracking extends DDAsyncInterceptor {
 
   private final InternalDataContainer<Object, Object> container;
   private final DistributionManager distribution;
+  private final CommitManager commits;
 
   @SuppressWarnings("unchecked") // the container holds the storage format
-  private MergedWrites(Cache<?, ?> cache) {
+  private WriteTracking(Cache<?, ?> cache) {
     this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
     this.distribution = cache.getAdvancedCache().getDistributionManager();
+    this.commits = ComponentRegistry.componentOf(cache, CommitManager.class);
   }
 
-  /** Applies to the merges of a running cache from now on. */
-  public static void enforce(Cache<?, ?> cache) {
+  /** Applies to a running cache from now on. */
+  public static void correct(Cache<?, ?> cache) {
+    WriteTracking tracking = new WriteTracking(cache);
+    cache.addListener(tracking);
     ComponentRegistry.componentOf(cache, AsyncInterceptorChain.class)
-        .addInterceptorBefore(new MergedWrites(cache), EntryWrappingInterceptor.class);
+        .addInterceptorBefore(tracking, EntryWrappingInterceptor.class);
+  }
+
+  /** Forgets the writes to segments that this node no longer owns, so that their next transfer is complete. */
+  @TopologyChanged
+  public void topologyChanged(TopologyChangedEvent<?, ?> event) {
+    if (!event.isPre()) {
+      LocalizedCacheTopology topology = distribution.getCacheTopology();
+      for (int segment = 0; segment < topology.getNumSegments(); segment++) {
+        if (!topology.isSegmentWriteOwner(segment)) {
+          commits.stopTrackFor(Flag.PUT_FOR_STATE_TRANSFER, segment);
+        }
+      }
+    }
   }
 
   @Override
