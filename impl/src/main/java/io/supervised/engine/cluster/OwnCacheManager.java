@@ -5,6 +5,7 @@ import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
 import io.supervised.engine.cluster.patch.GridEventLogger;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import io.supervised.engine.cluster.patch.MergeStrategy;
+import io.supervised.engine.cluster.patch.SegmentChecksums;
 import io.supervised.engine.cluster.patch.WriteTracking;
 import io.supervised.engine.core.RejoinRule.Verdict;
 import io.supervised.engine.registry.store.Store;
@@ -95,7 +96,7 @@ final class OwnCacheManager {
   Cache<String, byte[]> start() {
     manager.defineConfiguration(CHILDREN, cacheConfiguration(options));
     Cache<String, byte[]> cache = startCache();
-    ConflictResolutionRetrier.computeChecksums(cache);
+    SegmentChecksums.install(cache);
     resolution.attach(cache.getAdvancedCache());
     WriteTracking.correct(cache);
     started = cache;

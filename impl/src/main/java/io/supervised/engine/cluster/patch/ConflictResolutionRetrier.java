@@ -10,13 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.infinispan.AdvancedCache;
-import org.infinispan.Cache;
 import org.infinispan.conflict.impl.InternalConflictManager;
-import org.infinispan.conflict.impl.SegmentHashTracker;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.factories.impl.BasicComponentRegistry;
-import org.infinispan.interceptors.AsyncInterceptorChain;
-import org.infinispan.interceptors.impl.SegmentHashInterceptor;
 import org.infinispan.remoting.transport.Address;
 import org.infinispan.remoting.transport.Transport;
 import org.infinispan.topology.CacheTopology;
@@ -46,22 +42,6 @@ public final class ConflictResolutionRetrier {
   public interface ConflictSource {
     /** From now on, passes the key of each conflict to this listener instead of the previous one. */
     void onConflict(Consumer<Object> listener);
-  }
-
-  /**
-   * Makes a merge compute the checksums of segments from their entries. Infinispan would use those that an interceptor maintains, which direct writes
-   * bypass, and would skip segments that differ. To be called before the first direct write, and before {@link #attach}.
-   */
-  public static void computeChecksums(Cache<?, ?> cache) {
-    ComponentRegistry.componentOf(cache, AsyncInterceptorChain.class)
-        .removeInterceptor(SegmentHashInterceptor.class);
-    BasicComponentRegistry components =
-        ComponentRegistry.componentOf(cache, BasicComponentRegistry.class);
-    // a tracker that is never started is disabled
-    components.replaceComponent(
-        SegmentHashTracker.class.getName(), new SegmentHashTracker(), false);
-    components.wireDependencies(
-        ComponentRegistry.componentOf(cache, InternalConflictManager.class), false);
   }
 
   /** Applies to the resolutions of a running cache from now on. */

@@ -6,7 +6,8 @@
  *   <li>JGroups: {@code FixedStack} replaces the standard protocols with {@code GridTransport}, {@code GridDiscovery}, {@code SplitDetector},
  *       {@code SocketFailureDetector}, {@code SuspectVerifier}, {@code GridMembership} and {@code UnicastCredits}. {@code DirectBundler} and
  *       {@code DirectDelivery} save thread switches.
- *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code WriteTracking} and {@code DiscardedRequestRetrier}.
+ *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code SegmentChecksums},
+ *       {@code WriteTracking} and {@code DiscardedRequestRetrier}.
  *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code OutdatedWriteRetrier}, {@code DepartedListeners},
  *       {@code BatchFailures}, {@code RemoteReader} and {@code InitialTransfer}.
  *   <li>Infinispan's data container: {@code EvictingContainer}.

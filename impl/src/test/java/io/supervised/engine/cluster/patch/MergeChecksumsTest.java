@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.infinispan.commands.CommandsFactory;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.commons.util.IntSet;
 import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.metadata.EmbeddedMetadata;
 import org.junit.jupiter.api.AfterEach;
@@ -39,20 +41,26 @@ class MergeChecksumsTest {
   }
 
   @Test
-  void a_merge_finds_a_direct_write_and_requests_no_other_segment() throws Exception {
+  void a_merge_finds_two_equal_direct_writes_and_requests_no_other_segment() throws Exception {
     for (NodePorts endpoint : endpoints) {
       grids.add(new TestGrid(endpoint, endpoints, false));
     }
     awaitCommonTopology(grids);
     TestGrid first = grids.get(0);
-    for (int child = 0; child < 4 * TestGrid.SEGMENTS; child++) {
-      first.cache().put("child-" + child, TestFrames.running(1));
-    }
+    List<String> keys = IntStream.range(0, 8 * TestGrid.SEGMENTS)
+        .mapToObj(number -> "child-" + number)
+        .toList();
+    keys.forEach(key -> first.cache().put(key, TestFrames.running(1)));
+    LocalizedCacheTopology topology =
+        first.cache().getAdvancedCache().getDistributionManager().getCacheTopology();
+    List<String> changed =
+        keys.stream().filter(key -> topology.getSegment(key) == 0).limit(2).toList();
     split(grids);
     @SuppressWarnings("unchecked") // the container holds the storage format
     InternalDataContainer<Object, Object> container =
         ComponentRegistry.componentOf(first.cache(), InternalDataContainer.class);
-    container.put("child-0", new WrappedByteArray(TestFrames.running(2)), EmbeddedMetadata.EMPTY);
+    changed.forEach(key ->
+        container.put(key, new WrappedByteArray(TestFrames.running(2)), EmbeddedMetadata.EMPTY));
     for (TestGrid grid : grids) {
       recordRequests(grid);
     }
@@ -61,16 +69,11 @@ class MergeChecksumsTest {
 
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(TestGrid.map(grids.get(1).cache()).getLocal("child-0"))
-            .isEqualTo(TestFrames.running(2)));
+        .untilAsserted(() -> assertThat(changed)
+            .map(TestGrid.map(grids.get(1).cache())::getLocal)
+            .containsExactly(TestFrames.running(2), TestFrames.running(2)));
     awaitCommonTopology(grids);
-    assertThat(requested)
-        .containsExactly(first
-            .cache()
-            .getAdvancedCache()
-            .getDistributionManager()
-            .getCacheTopology()
-            .getSegment("child-0"));
+    assertThat(requested).containsExactly(0);
   }
 
   private void recordRequests(TestGrid grid) throws ReflectiveOperationException {
