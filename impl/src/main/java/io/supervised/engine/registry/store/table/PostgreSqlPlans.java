@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs statements that access rows by their keys with a plan that does not depend on the statistics of the table. Otherwise PostgreSQL would keep the
- * sequential scan that it has chosen while the table was small, and would plan each statement with arrays anew.
+ * sequential scan that it has chosen while the table was small, and would replan each statement with arrays.
  *
  * <p>The settings share the statement's round trip and end with its transaction, so they are safe behind PgBouncer. That transaction must not be the
  * application's.
