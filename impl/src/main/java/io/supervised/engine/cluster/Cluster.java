@@ -9,7 +9,7 @@ import io.supervised.engine.cluster.jgroups.QuietCloser;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.GridTransport;
 import io.supervised.engine.cluster.patch.LibraryCheck;
-import io.supervised.engine.cluster.patch.OutdatedWriteRetrier;
+import io.supervised.engine.cluster.patch.PendingRequestRetrier;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
@@ -233,7 +233,7 @@ public final class Cluster {
       cache.addListener(new InheritedRowsListener(cache, map, store));
     });
     replicas.ifPresent(tracked -> {
-      cache.addListener(new OutdatedWriteRetrier(cache));
+      PendingRequestRetrier.retryAfterTopologyChanges(cache);
       tracked.attach(new DistributedCache(cache, map));
     });
     catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));

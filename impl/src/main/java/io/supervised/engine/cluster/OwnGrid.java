@@ -4,8 +4,8 @@ import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.jgroups.MergeCoordinatorPolicy;
 import io.supervised.engine.cluster.patch.BatchFailures;
 import io.supervised.engine.cluster.patch.DepartedListeners;
-import io.supervised.engine.cluster.patch.DiscardedRequestRetrier;
 import io.supervised.engine.cluster.patch.GridMembership;
+import io.supervised.engine.cluster.patch.PendingRequestRetrier;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.RejoinRule.Verdict;
@@ -48,7 +48,7 @@ final class OwnGrid implements Grid {
   @Override
   public Cache<String, byte[]> start() {
     Cache<String, byte[]> cache = caches.start();
-    DiscardedRequestRetrier.retryAfterMerges(
+    PendingRequestRetrier.retryAfterExclusions(
         (JGroupsTransport) cache.getAdvancedCache().getRpcManager().getTransport());
     DepartedListeners.ignore(cache);
     BatchFailures.report(cache);

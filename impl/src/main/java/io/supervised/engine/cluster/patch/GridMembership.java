@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The JGroups membership protocol, extended to report that other members had excluded this node, and to repeat a view. Public for JGroups, which
  * creates it.
  *
- * <p>Can be removed together with {@link
- * DiscardedRequestRetrier}, {@link StalledTopologyMonitor} and {@link GridMerger}.
+ * <p>Can be removed together with {@link PendingRequestRetrier}, {@link StalledTopologyMonitor} and {@link GridMerger}.
  */
 public final class GridMembership extends GMS {
 

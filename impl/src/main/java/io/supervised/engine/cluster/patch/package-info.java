@@ -6,9 +6,9 @@
  *   <li>JGroups: {@code FixedStack} replaces the standard protocols with {@code GridTransport}, {@code GridDiscovery}, {@code SplitDetector},
  *       {@code SocketFailureDetector}, {@code SuspectVerifier}, {@code GridMembership} and {@code UnicastCredits}. {@code DirectBundler} and
  *       {@code DirectDelivery} save thread switches.
- *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code SegmentChecksums},
- *       {@code WriteTracking} and {@code DiscardedRequestRetrier}.
- *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code OutdatedWriteRetrier}, {@code DepartedListeners},
+ *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code SegmentChecksums} and
+ *       {@code WriteTracking}.
+ *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code PendingRequestRetrier}, {@code DepartedListeners},
  *       {@code BatchFailures}, {@code RemoteReader} and {@code InitialTransfer}.
  *   <li>Infinispan's data container: {@code EvictingContainer}.
  * </ul>
