@@ -10,17 +10,15 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.SegmentMatches;
+import io.supervised.engine.segment.hosting.DecodedEntities.Decoded;
 import io.supervised.engine.segment.hosting.StoredEntities.Entity;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,19 +29,10 @@ final class EntityScan {
   private final int segment;
   private final SegmentHost host;
   private final StoredEntities stored;
-  private final Map<String, SoftReference<LastScan>> lastByPrefix = new ConcurrentHashMap<>();
+  private final Map<String, SoftReference<LastScan>> lastByPrefix =
+      new HashMap<>(); // guarded by this
 
-  /** The undecoded entries of one entity type by name, and their states by key. */
-  private record Frames(Map<String, byte[]> entries, Function<String, byte @Nullable []> states) {}
-
-  private record LastScan(IndexSchema schema, Map<String, Decoded> byName) {}
-
-  @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
-  private record Decoded(
-      String stateKey,
-      byte[] entry,
-      byte @Nullable [] state,
-      @Nullable Entity entity) {}
+  private record LastScan(IndexSchema schema, DecodedEntities entities) {}
 
   EntityScan(int segment, SegmentHost host) {
     this.segment = segment;
@@ -85,63 +74,57 @@ final class EntityScan {
   }
 
   private List<Entity> inGrid(Selection selection) {
-    Map<String, Decoded> before = Optional.ofNullable(lastByPrefix.get(selection.prefix()))
-        .map(SoftReference::get)
-        .filter(last -> last.schema().equals(selection.schema()))
-        .map(LastScan::byName)
-        .orElse(Map.of());
-    Map<String, Decoded> now = new HashMap<>(2 * before.size());
-    List<Entity> entities = new ArrayList<>();
     // first, or it could hide an entry that has been rewritten meanwhile
     TombstoneHorizon horizon = host.reader().horizon(segment);
-    Frames frames = frames(selection.prefix(), before.size());
-    frames.entries().forEach((name, frame) -> {
-      Decoded decoded = before.get(name);
-      String stateKey = decoded == null ? RegistryKey.stateOf(name) : decoded.stateKey();
-      byte[] state = frames.states().apply(stateKey);
-      if (decoded == null
-          || !Arrays.equals(decoded.entry(), frame)
-          || !Arrays.equals(decoded.state(), state)) {
-        ChildEntry entry = EntryCodec.readOrUnreadable(name, frame);
-        if (isElsewhere(entry) || (state == null && entry.storedSpec().isPresent())) {
-          add(current(selection, name), entities);
-          return;
-        }
-        Optional<ChildEntry> saved =
-            Optional.ofNullable(state).map(bytes -> EntryCodec.readOrUnreadable(stateKey, bytes));
-        decoded = new Decoded(stateKey, frame, state, stored.read(selection, name, entry, saved));
-      }
-      now.put(name, decoded);
-      if (decoded.entity() != null && !horizon.hides(decoded.entity().entry())) {
-        entities.add(decoded.entity());
-      }
-    });
-    if (!host.registry().evicts()) { // or the evicted states would return to the heap
-      lastByPrefix.put(
-          selection.prefix(), new SoftReference<>(new LastScan(selection.schema(), now)));
+    List<Entity> entities = new ArrayList<>();
+    List<String> declined =
+        host.registry().evicts() ? scanEvicted(selection, entities) : scanHeap(selection, entities);
+    if (!horizon.equals(TombstoneHorizon.NONE)) {
+      entities.removeIf(entity -> horizon.hides(entity.entry()));
     }
+    declined.forEach(name -> add(current(selection, name), entities));
     return entities;
   }
 
-  private Frames frames(String prefix, int expected) {
-    if (host.registry().evicts()) {
-      Map<String, byte[]> entries =
-          new HashMap<>(host.registry().listings().list(segment, true).entries());
-      entries.keySet().removeIf(name -> !name.startsWith(prefix));
-      return new Frames(
-          entries, key -> host.registry().readFrame(key, Consistency.AVAILABLE).orElse(null));
-    }
-    String statePrefix = RegistryKey.stateOf(prefix);
-    Map<String, byte[]> entries = new HashMap<>(2 * expected);
-    Map<String, byte[]> states = new HashMap<>(2 * expected);
-    host.registry().listings().forEachFrameIn(segment, (key, frame) -> {
-      if (key.startsWith(prefix)) {
-        entries.put(key, frame);
-      } else if (key.startsWith(statePrefix)) {
-        states.put(key, frame);
+  /** Adds the entities, and returns the names that {@link #decode} has declined. */
+  private synchronized List<String> scanHeap(Selection selection, List<Entity> entities) {
+    LastScan last = Optional.ofNullable(lastByPrefix.get(selection.prefix()))
+        .map(SoftReference::get)
+        .filter(scan -> scan.schema().equals(selection.schema()))
+        .orElseGet(() -> new LastScan(selection.schema(), new DecodedEntities(selection.prefix())));
+    lastByPrefix.put(selection.prefix(), new SoftReference<>(last));
+    return last.entities()
+        .scan(
+            action -> host.registry().listings().forEachFrameIn(segment, action),
+            (name, entry, state) -> decode(selection, name, entry, state),
+            entities::add);
+  }
+
+  /** Remembers nothing, because the evicted states would return to the heap. Returns the names that {@link #decode} has declined. */
+  private List<String> scanEvicted(Selection selection, List<Entity> entities) {
+    List<String> declined = new ArrayList<>();
+    host.registry().listings().list(segment, true).entries().forEach((name, entry) -> {
+      if (name.startsWith(selection.prefix())) {
+        byte[] state = host.registry()
+            .readFrame(RegistryKey.stateOf(name), Consistency.AVAILABLE)
+            .orElse(null);
+        decode(selection, name, entry, state)
+            .ifPresentOrElse(decoded -> add(decoded.entity(), entities), () -> declined.add(name));
       }
     });
-    return new Frames(entries, states::get);
+    return declined;
+  }
+
+  /** Empty if the entity may be in another segment, so that {@link #current} must find it. */
+  private Optional<Decoded> decode(
+      Selection selection, String name, byte[] frame, byte @Nullable [] state) {
+    ChildEntry entry = EntryCodec.readOrUnreadable(name, frame);
+    if (isElsewhere(entry) || (state == null && entry.storedSpec().isPresent())) {
+      return Optional.empty();
+    }
+    Optional<ChildEntry> saved = Optional.ofNullable(state)
+        .map(bytes -> EntryCodec.readOrUnreadable(RegistryKey.stateOf(name), bytes));
+    return Optional.of(new Decoded(stored.read(selection, name, entry, saved)));
   }
 
   private static void add(@Nullable Entity entity, List<Entity> entities) {

@@ -1,0 +1,81 @@
+package io.supervised.engine.segment.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.segment.hosting.DecodedEntities.Decoded;
+import io.supervised.engine.segment.hosting.StoredEntities.Entity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DecodedEntitiesTest {
+
+  private static final String STATE = RegistryKey.stateOf("order/1");
+
+  private final Map<String, byte[]> segment = new HashMap<>(
+      Map.of("order/1", new byte[] {1}, STATE, new byte[] {1}, "cart/1", new byte[] {1}));
+  private final DecodedEntities entities = new DecodedEntities("order/");
+  private final List<String> declined = new ArrayList<>();
+  private int decodings;
+
+  @Test
+  void only_a_changed_entry_or_state_is_decoded_again() {
+    assertThat(scan()).containsExactly("order/1 1 1");
+    segment.put(STATE, new byte[] {1});
+    assertThat(scan()).containsExactly("order/1 1 1");
+    assertThat(decodings).isOne();
+
+    segment.put(STATE, new byte[] {2});
+    assertThat(scan()).containsExactly("order/1 1 2");
+    segment.put("order/1", new byte[] {3});
+    assertThat(scan()).containsExactly("order/1 3 2");
+  }
+
+  @Test
+  void a_removed_entry_hides_the_entity_until_it_returns() {
+    scan();
+    byte[] entry = segment.remove("order/1");
+    assertThat(scan()).isEmpty();
+
+    segment.put("order/1", entry);
+    assertThat(scan()).containsExactly("order/1 1 1");
+  }
+
+  @Test
+  void a_name_whose_state_is_removed_is_declined_in_every_scan() {
+    scan();
+    segment.remove(STATE);
+
+    assertThat(scan()).isEmpty();
+    assertThat(scan()).isEmpty();
+    assertThat(declined).containsExactly("order/1", "order/1");
+  }
+
+  @Test
+  void an_unreadable_state_fails_every_scan_instead_of_leaving_the_previous_values() {
+    scan();
+    segment.put(STATE, new byte[0]);
+
+    assertThatThrownBy(this::scan).isInstanceOf(IndexOutOfBoundsException.class);
+    assertThatThrownBy(this::scan).isInstanceOf(IndexOutOfBoundsException.class);
+  }
+
+  private List<String> scan() {
+    List<String> found = new ArrayList<>();
+    declined.addAll(
+        entities.scan(segment::forEach, this::decode, entity -> found.add(entity.id())));
+    return found;
+  }
+
+  private Optional<Decoded> decode(String name, byte[] entry, byte[] state) {
+    decodings++;
+    return Optional.ofNullable(state)
+        .map(bytes ->
+            new Decoded(new Entity(name + " " + entry[0] + " " + bytes[0], null, false, null)));
+  }
+}
