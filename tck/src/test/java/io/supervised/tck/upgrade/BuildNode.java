@@ -108,6 +108,10 @@ public final class BuildNode {
           load.start();
           yield "loading";
         }
+        case "drain" -> {
+          supervisor.drain().toCompletableFuture().join();
+          yield "drained";
+        }
         case "lives" -> Long.toString(load.lives());
         case "unload" -> load.stop();
         case "owner" -> supervisor.nodeFor(order[1]).map(ClusterNode::name).orElse("nobody");

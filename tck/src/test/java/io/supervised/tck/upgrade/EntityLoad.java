@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 final class EntityLoad {
 
   private static final int THREADS = 2;
+  private static final int REPORTED_FAILURES = 3;
   private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -90,7 +91,10 @@ final class EntityLoad {
     }
     return "%d failed, %d lives, longest wait %d ms %s"
         .formatted(
-            failures.size(), lives(), TimeUnit.NANOSECONDS.toMillis(longestNanos.get()), failures)
+            failures.size(),
+            lives(),
+            TimeUnit.NANOSECONDS.toMillis(longestNanos.get()),
+            failures.stream().limit(REPORTED_FAILURES).toList())
         .replace('\n', ' ');
   }
 }

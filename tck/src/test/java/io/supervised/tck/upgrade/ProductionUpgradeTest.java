@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Upgrades three nodes in the production set-up as the manual says, while each of them creates, wakes and deletes entities. The system property
+ * Replaces three nodes of the previous release in the production set-up as the manual says, while each of them creates, wakes and deletes entities. The system property
  * {@code upgrades} repeats it, and {@code upgrade.deadline} shortens the deadline of calls, which allows for a busy machine.
  */
 @Tag("proves:rolling-upgrade")
@@ -70,13 +71,14 @@ class ProductionUpgradeTest {
     running.forEach(ProductionUpgradeTest::load);
     awaitLives();
 
+    List<BuildProcess> previous = List.copyOf(running);
     for (int node = 0; node < NODES; node++) {
-      stopOldest();
       running.add(BuildProcess.ofThisBuild("new-" + node, site, FormatGate.CURRENT, options()));
       load(running.getLast());
-      awaitLives();
     }
-    stopOldest(); // a node of this build
+    previous.forEach(node -> assertThat(node.ask("drain")).isEqualTo("drained"));
+    previous.forEach(node -> removeOldest(BuildProcess::kill));
+    removeOldest(BuildProcess::close); // a node of this build
 
     running.forEach(this::unload);
     System.out.println("Upgrade " + upgrade + ": " + String.join("; ", reports));
@@ -105,9 +107,11 @@ class ProductionUpgradeTest {
   }
 
   /** A load balancer would send it no further requests. */
-  private void stopOldest() {
+  private void removeOldest(Consumer<BuildProcess> stop) {
     unload(running.element());
-    running.remove().close();
+    BuildProcess oldest = running.remove();
+    stop.accept(oldest);
+    await().atMost(SOON).until(() -> !running.element().ask("nodes").contains(oldest.name()));
     awaitLives();
   }
 
