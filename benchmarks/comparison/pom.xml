@@ -21,6 +21,7 @@
     <rows>all</rows>
     <products>all</products>
     <turns>5</turns>
+    <warm-up>60</warm-up>
   </properties>
 
   <dependencyManagement>
@@ -96,6 +97,7 @@
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-Ddatabase=${database}</argument>
+                    <argument>-Dwarm-up=${warm-up}</argument>
                     <argument>-cp</argument>
                     <classpath />
                     <argument>io.supervised.comparison.Comparison</argument>

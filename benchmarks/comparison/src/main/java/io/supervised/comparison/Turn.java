@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 /** One measurement of calls from the first node of a cluster; latencies and CPU time are in microseconds. */
 record Turn(double median, double p99, double perSecond, double cpuPerCall, int warmUpSeconds) {
   private static final int SETTLED_TURNS = 3;
-  private static final int MAX_WARM_UP_TURNS = 20;
+  private static final int MAX_WARM_UP_TURNS = Integer.getInteger("warm-up", 60) / Latency.SECONDS;
   private static final double FASTER = 1.05;
   private static final double NEARLY_WARM = 0.8;
 
-  /** Measures after a warm-up, which ends when throughput has stopped growing and the JIT compilers are nearly idle, or after a minute. */
+  /** Measures after a warm-up, which ends when throughput has stopped growing and the JIT compilers are nearly idle, or after the seconds in the system property {@code warm-up}. */
   static Turn warm(Cluster cluster, int inFlight, BitSet counters) throws IOException {
     List<Double> warmUp = new ArrayList<>();
     double best = 0;
@@ -27,6 +27,8 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
       settled = compiling || perSecond > FASTER * best ? 0 : settled + 1;
       best = Math.max(best, perSecond);
     }
+    System.err.println(
+        "Warm-up, per second: " + warmUp.stream().map(Math::round).toList());
     Turn warm = measure(cluster, inFlight, counters);
     long slowTurns = warmUp.stream()
         .takeWhile(perSecond -> perSecond < NEARLY_WARM * warm.perSecond)
