@@ -90,7 +90,7 @@
     <!-- set by the profile coverage -->
     <test.agent />
     <!-- for short runs: compiling well takes longer than it saves; the JVM would leave such code 48 MB, which can be too little -->
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=128m</test.jvm>
   </properties>
 
   <dependencyManagement>

@@ -26,6 +26,7 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
         "-Xss256k",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
+        "-XX:MetaspaceSize=128m",
         "-XX:+UnlockDiagnosticVMOptions",
         "-XX:-BytecodeVerificationRemote",
         "-XX:+ExitOnOutOfMemoryError",

@@ -40,6 +40,7 @@ public final class AppCluster implements AutoCloseable {
         "-Xmx" + heapMegabytes + "m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
+        "-XX:MetaspaceSize=128m",
         "-XX:+UnlockDiagnosticVMOptions",
         "-XX:-BytecodeVerificationRemote",
         "-XX:+ExitOnOutOfMemoryError",
