@@ -47,10 +47,13 @@ public final class EntryIndexes {
       new Index("supervised_entry_bean", "bean_hash, supervisor_hash, type_hash"),
       new Index("supervised_entry_round", "round_no"));
 
-  /** Finds the states that lack terms in {@link Tables#INDEX}. On other databases than PostgreSQL, the index by bean has the states. */
+  /**
+   * Finds the states that lack terms in {@link Tables#INDEX}. On other databases than PostgreSQL, the index by bean has the states. The status
+   * must not be a column: PostgreSQL drops a condition that the predicate implies, and could then not seek by the later columns.
+   */
   private static final String OF_STATES =
       "CREATE INDEX %ssupervised_entry_states ON supervised_entry"
-          + " (cluster_name, status, bean_hash, supervisor_hash) WHERE status = 2";
+          + " (cluster_name, bean_hash, supervisor_hash) WHERE status = 2";
 
   /** The error codes of the editions that cannot build an index online. */
   private static final Map<Dialect, Integer> NO_ONLINE_BUILD =

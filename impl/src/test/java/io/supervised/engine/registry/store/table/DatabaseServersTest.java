@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.store.Intercepted;
@@ -75,6 +77,29 @@ class DatabaseServersTest {
       EntryTable.BOOKKEEPING.contents(connection, List.of("a", "b", "c", "d", "e", "f", "g", "h"));
 
       assertThat(EntryTable.number(connection, scans)).isEqualTo(before);
+    }
+  }
+
+  /** Each query of entities makes this search. */
+  @Test
+  void postgresql_seeks_the_unindexed_states_instead_of_reading_the_whole_index() throws Exception {
+    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+        Connection connection = server.source().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(EntryTable.DEFINITION.create(Dialect.POSTGRESQL));
+      statement.execute(
+          "INSERT INTO supervised_entry (id, cluster_name, newness, content, status, bean_hash, supervisor_hash)"
+              + " SELECT n, 'shop', '', '', 2, 'a', 'b' FROM generate_series(1, 30000) n");
+      EntryIndexes.createForQueries(connection);
+      statement.execute("ANALYZE supervised_entry");
+      connection.setAutoCommit(false);
+      String pages = "SELECT pg_stat_get_xact_blocks_fetched('supervised_entry_states'::regclass)";
+      long before = EntryTable.number(connection, pages);
+
+      statement.execute(
+          "SELECT id FROM supervised_entry WHERE cluster_name = 'shop' AND status = 2 AND bean_hash IS NULL");
+
+      assertThat(EntryTable.number(connection, pages) - before).isBetween(1L, 5L);
     }
   }
 
