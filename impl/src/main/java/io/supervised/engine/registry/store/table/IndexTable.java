@@ -62,6 +62,7 @@ public final class IndexTable {
   private final Map<String, IndexedType> types;
   private final IndexDefinitions definitions = new IndexDefinitions();
   private final IndexWriter writer;
+  private final ConditionSampler sampler = new ConditionSampler(System::nanoTime);
   private final Semaphore connections = new Semaphore(CONCURRENT_QUERIES, true);
   private volatile boolean wanted;
 
@@ -180,12 +181,7 @@ public final class IndexTable {
       IndexSql builder = new IndexSql(type, selection, Dialect.of(connection));
       fields = builder.fields();
       if (selective == null) {
-        List<Long> counts = count(connection, builder.samples());
-        selective = counts.stream()
-            .filter(count -> count < IndexSql.SELECTIVE)
-            .min(Long::compare)
-            .map(counts::indexOf)
-            .orElse(-1);
+        selective = sampler.mostSelective(builder.samples(), samples -> count(connection, samples));
       }
       List<Sql> faults = new ArrayList<>(
           stale(connection, type, fields, 1).stream().map(Sql::count).toList());
