@@ -51,6 +51,12 @@ final class DueTimes {
     return !earliest.isEmpty() && !earliest.first().time().isAfter(now);
   }
 
+  /** The time from which {@link #hasDue} or {@link #needsRefill} may hold, unless a time is added. */
+  Instant nextCheck() {
+    Instant due = earliest.isEmpty() ? Instant.MAX : earliest.first().time();
+    return cutoff != null && earliest.size() <= CAPACITY / 2 ? Instant.MIN : due;
+  }
+
   boolean needsRefill(Instant now) {
     return cutoff != null
         && earliest.size() <= CAPACITY / 2

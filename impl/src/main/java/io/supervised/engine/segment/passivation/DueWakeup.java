@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +35,9 @@ public final class DueWakeup {
 
   /** The interval at which {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /** Bounds how long the index of a released segment is retained. */
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
   private static final int MAX_IN_FLIGHT = 256;
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -53,6 +57,9 @@ public final class DueWakeup {
   private boolean scanning;
   private int turn;
 
+  /** Lets {@link #check} return without waking the thread of the segments, which alone sets it. */
+  private volatile Instant nextCheck = Instant.MIN;
+
   public DueWakeup(
       OnDemandChildren children,
       SegmentHost segments,
@@ -69,7 +76,9 @@ public final class DueWakeup {
   /** Creates the index of a segment that this node begins to hold. */
   public PassivationListener index(HostedSegment segment) {
     return indexes.computeIfAbsent(
-        segment, held -> new PassivatedIndex(held, segments.threads(), this::dueTime));
+        segment,
+        held -> new PassivatedIndex(
+            held, segments.threads(), this::dueTime, () -> nextCheck = Instant.MIN));
   }
 
   private List<PassivatedIndex> open() {
@@ -87,8 +96,12 @@ public final class DueWakeup {
 
   /** Activates the children that are due, and refills the indexes. Returns at once. */
   public void check() {
-    int limit = host.isStoreRefusing() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
     Instant now = clock.get();
+    if (now.isBefore(nextCheck)) {
+      return;
+    }
+    int limit = host.isStoreRefusing() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
+
     segments.threads().execute(() -> {
       indexes.keySet().retainAll(new HashSet<>(segments.held()));
       List<PassivatedIndex> open = new ArrayList<>(open());
@@ -101,6 +114,9 @@ public final class DueWakeup {
           activateIfDue(index, index.times().poll(now).orElseThrow(), now);
         }
       }
+      nextCheck = indexes.values().stream()
+          .map(PassivatedIndex::nextCheck)
+          .reduce(now.plus(MAX_PAUSE), BinaryOperator.minBy(Comparator.naturalOrder()));
     });
   }
 

@@ -29,6 +29,7 @@ final class PassivatedIndex implements PassivationListener {
   private final HostedSegment segment;
   private final SegmentThreads threads;
   private final BiFunction<String, ChildEntry, Optional<Instant>> dueTime;
+  private final Runnable changed;
   private final DueTimes times = new DueTimes();
   private final Map<String, Integer> parked = new ConcurrentHashMap<>();
   private final Set<String> postponed = new HashSet<>();
@@ -36,10 +37,13 @@ final class PassivatedIndex implements PassivationListener {
   private boolean outdated;
   private boolean startsOver;
 
+  /** {@code changed} runs whenever {@link #nextCheck} may have become earlier. */
   PassivatedIndex(
       HostedSegment segment,
       SegmentThreads threads,
-      BiFunction<String, ChildEntry, Optional<Instant>> dueTime) {
+      BiFunction<String, ChildEntry, Optional<Instant>> dueTime,
+      Runnable changed) {
+    this.changed = changed;
     this.segment = segment;
     this.threads = threads;
     this.dueTime = dueTime;
@@ -59,7 +63,7 @@ final class PassivatedIndex implements PassivationListener {
 
   @Override
   public void passivated(String child, ChildEntry entry) {
-    dueTime.apply(child, entry).ifPresent(time -> times.add(new Due(time, child)));
+    dueTime.apply(child, entry).ifPresent(time -> add(new Due(time, child)));
     written(child, entry);
   }
 
@@ -80,6 +84,7 @@ final class PassivatedIndex implements PassivationListener {
   @Override
   public void invalidate() {
     outdated = true;
+    changed.run();
   }
 
   /** Offers a due child again that could not be activated. */
@@ -90,7 +95,7 @@ final class PassivatedIndex implements PassivationListener {
     } else if (postponed.add(child)) {
       threads.after(RETRY_MILLIS, () -> {
         postponed.remove(child);
-        times.add(new Due(Instant.MIN, child));
+        add(new Due(Instant.MIN, child));
       });
     }
   }
@@ -103,6 +108,16 @@ final class PassivatedIndex implements PassivationListener {
         invalidate();
       });
     }
+  }
+
+  private void add(Due due) {
+    times.add(due);
+    changed.run();
+  }
+
+  /** The time before which no child is due and no scan is needed. */
+  Instant nextCheck() {
+    return outdated ? Instant.MIN : times.nextCheck();
   }
 
   boolean needsScan(Instant now) {
@@ -123,7 +138,7 @@ final class PassivatedIndex implements PassivationListener {
               return select(entries, from);
             },
             found -> {
-              found.due().forEach(times::add);
+              found.due().forEach(this::add);
               moreParked = false;
               found
                   .parked()
@@ -131,7 +146,9 @@ final class PassivatedIndex implements PassivationListener {
                       child, Objects.requireNonNullElse(segment.supervisor().known(child), entry)));
             })
         .thenApply(read -> {
-          outdated |= !read;
+          if (!read) {
+            invalidate();
+          }
           return read;
         });
   }

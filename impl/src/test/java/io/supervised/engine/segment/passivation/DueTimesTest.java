@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +31,7 @@ class DueTimesTest {
     for (int second = 0; second < seconds; second++) {
       Instant now = Instant.ofEpochSecond(second);
       while (times.hasDue(now) || times.needsRefill(now)) {
+        assertThat(times.nextCheck()).isBeforeOrEqualTo(now);
         if (times.needsRefill(now)) {
           Due from = times.beginRefill(false);
           passivated.values().stream().filter(due -> due.compareTo(from) >= 0).forEach(times::add);
@@ -41,5 +43,16 @@ class DueTimesTest {
       }
     }
     assertThat(returned).hasSize(passivated.size()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void nothing_needs_a_check_before_the_earliest_time() {
+    DueTimes times = new DueTimes();
+    assertThat(times.nextCheck()).isEqualTo(Instant.MAX);
+
+    times.add(new Due(Instant.ofEpochSecond(9), "late"));
+    times.add(new Due(Instant.ofEpochSecond(5), "early"));
+
+    assertThat(times.nextCheck()).isEqualTo(Instant.ofEpochSecond(5));
   }
 }
