@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("proves:clean-end")
+@Tag("slow")
 class LifeCycleTest {
 
   private static final int PORT = TestPorts.draw();

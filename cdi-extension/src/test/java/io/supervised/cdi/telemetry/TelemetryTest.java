@@ -39,9 +39,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an application with OpenTelemetry is told. */
+@Tag("slow")
 class TelemetryTest {
 
   private static final InMemoryMetricReader READER = InMemoryMetricReader.create();

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * back equal, or is refused for a reason that its generator has built in. {@code -Dvalues.minutes=10} runs longer, from
  * {@code -Dvalues.seed}.
  */
+@Tag("slow")
 class ValuePropertiesTest {
 
   private static final int FIRST_SEED = Integer.getInteger("values.seed", 1);

@@ -32,12 +32,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** Deadlines, non-blocking calls and mailbox capacity, in local and remote calls. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class CallLimitsTest {
 
   private static final CallOptions OPTIONS =

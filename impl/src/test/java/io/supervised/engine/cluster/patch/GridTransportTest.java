@@ -15,9 +15,11 @@ import java.net.ServerSocket;
 import java.util.List;
 import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A grid with a peer that never sends anything. */
+@Tag("slow")
 class GridTransportTest {
 
   private final List<NodePorts> endpoints = FreeEndpoints.draw(2);

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The indexed table: its migration, its queries, and the loss of rows that no node holds. */
+@Tag("slow")
 class TableArchiveTest {
 
   private static final int CHILDREN = 600;
@@ -65,7 +66,6 @@ class TableArchiveTest {
   }
 
   @Test
-  @Tag("slow")
   void a_released_table_is_indexed_although_its_migration_is_interrupted() throws Exception {
     migratesAndAnswers(database.source());
   }
