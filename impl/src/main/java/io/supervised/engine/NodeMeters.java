@@ -70,6 +70,11 @@ public final class NodeMeters {
         .map(StoreMetrics::backlog);
   }
 
+  /** The attempts to write an entry through Infinispan instead of straight to its owners, since the node has joined. */
+  public long gridWrites() {
+    return slot.current().map(node -> node.parts().registry.gridWrites()).orElse(0L);
+  }
+
   /** The parked reminders and messages of this node's children, including the passivated ones. */
   public long parkedDeliveries() {
     return slot.current().stream()

@@ -56,12 +56,18 @@ final class DurabilityMetrics implements NodeMeters.Observer, AutoCloseable {
         "Parked reminders and messages of this node's children");
     ObservableLongMeasurement backupAge = Telemetry.gauge(
         meter, "supervised.backup.age", "s", "Time since the cluster's last complete backup began");
+    ObservableLongMeasurement gridWrites = meter
+        .counterBuilder("supervised.registry.fallbacks")
+        .setUnit("{write}")
+        .setDescription("Writes that went through Infinispan instead of straight to the owners")
+        .buildObserver();
     NodeMeters node = supervisor.meters();
     return meter.batchCallback(
         () -> {
           if (supervisor.hasJoined()) {
             node.storeBacklog().ifPresent(backlog::record);
             parked.record(node.parkedDeliveries());
+            gridWrites.record(node.gridWrites());
             // another node's clock may be ahead
             node.lastBackup()
                 .ifPresent(taken -> backupAge.record(
@@ -70,7 +76,8 @@ final class DurabilityMetrics implements NodeMeters.Observer, AutoCloseable {
         },
         backlog,
         parked,
-        backupAge);
+        backupAge,
+        gridWrites);
   }
 
   @Override

@@ -122,6 +122,7 @@ class MonitoringExamplesTest {
         assertThat(matches(NAME, samples)).containsAll(used);
         assertThat(samples)
             .containsPattern("supervised_delivery_parked.* 1.0")
+            .containsPattern("supervised_registry_fallbacks_total.* [1-9]")
             .containsPattern("supervised_reminder_lateness_seconds_bucket.*courier.*le=.300.0.} 0")
             .containsPattern("supervised_reminder_lateness_seconds_bucket.*courier.*le=.900.0.} 1");
       });

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
@@ -92,20 +91,6 @@ public final class CacheMap implements ImportTarget {
             : replace(key, null, next));
   }
 
-  /** The holder writes the row of a shared store: here unless {@link #confirm} does. */
-  @Override
-  public boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
-    return direct.write(
-        key,
-        entry,
-        confirmed -> store
-            .filter(
-                present -> confirmed && present.isShared() && !present.policy().refuses())
-            .ifPresentOrElse(
-                shared -> shared.write(key, entry).thenRun(() -> ended.accept(true)),
-                () -> ended.accept(confirmed)));
-  }
-
   /** In a distributed cache, a multi-key write can hold its locks until the remote timeout. */
   @Override
   public boolean writesBatches() {
@@ -126,11 +111,6 @@ public final class CacheMap implements ImportTarget {
   }
 
   @Override
-  public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
-    store.ifPresentOrElse(present -> present.confirm(key, entry, confirmed, overdue), confirmed);
-  }
-
-  @Override
   public CompletionStage<Boolean> remove(String key, byte[] expected) {
     if (!direct.covers(key)) {
       return cache.removeAsync(key, expected);
@@ -147,11 +127,6 @@ public final class CacheMap implements ImportTarget {
   @Override
   public boolean mayRemove(String key) {
     return !direct.covers(key) || direct.isStable();
-  }
-
-  @Override
-  public boolean writesAllDirectly(String key) {
-    return direct.covers(key);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Member;
+import io.supervised.engine.registry.CommitTargets;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.replica.CatchUpGuard;
@@ -222,6 +223,13 @@ public final class Cluster {
     } catch (LinkageError changed) {
       throw LibraryCheck.detect().incompatible(changed);
     }
+  }
+
+  /** The owners and the store of the registry. Requires {@link #startData}. */
+  public CommitTargets commitTargets() {
+    return new CommitTargets(
+        directWrites.orElseThrow(),
+        options.store().isPresent() ? options.store().get() : CommitTargets.Storage.NONE);
   }
 
   private ImportTarget startCache(ClusterEvents events, DirectWrites direct, Executor senders) {

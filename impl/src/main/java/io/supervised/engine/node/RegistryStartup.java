@@ -158,7 +158,7 @@ final class RegistryStartup {
           parts.threads.senders());
       map = data;
       parts.events.release(); // before a child can start, so that node events come first
-      parts.registry.open(data, parts.segments.writes());
+      parts.registry.open(data, cluster.commitTargets(), parts.segments.writes());
       return data;
     } catch (StartupException explained) {
       throw explained;

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChildRegistry implements AutoCloseable {
 
-  private final RegistryWriter writer;
+  private final Committer committer;
   private final HolderReader holderReader = new HolderReader(this);
   private volatile @Nullable ReplicatedMap map;
   private volatile Optional<ArchiveReader> archive = Optional.empty();
   private volatile ReplicaGuard guard = ReplicaGuard.NONE;
 
   public ChildRegistry(String threadName) {
-    this.writer = new RegistryWriter(threadName);
+    this.committer = new Committer(threadName);
   }
 
   /**
@@ -37,10 +37,10 @@ public final class ChildRegistry implements AutoCloseable {
    *
    * @param listener receives the outcome of each write
    */
-  public void open(ReplicatedMap replicated, WriteListener listener) {
+  public void open(ReplicatedMap replicated, CommitTargets targets, WriteListener listener) {
     archive = replicated.archive().map(ArchiveReader::new);
     map = replicated;
-    writer.open(replicated, guard.guarding(listener));
+    committer.open(replicated, targets, guard.guarding(listener));
   }
 
   /** Guards all writes, and the reads from which children start. Listings stay unguarded. Must be called before {@link #open}. */
@@ -74,20 +74,25 @@ public final class ChildRegistry implements AutoCloseable {
   /** Queues an entry for writing, unless a newer entry of the child is queued or the entry is a placeholder for an unreadable one. */
   public void put(String child, ChildEntry entry) {
     if (!entry.isUnreadable()) {
-      writer.put(child, entry);
+      committer.commitThroughGrid(child, entry);
     }
   }
 
   /**
-   * As {@link #put}, but faster while the data grid is stable. For the holder, which must pass the entries of a child in order.
+   * Writes an entry, straight to its owners while the data grid is stable. For the holder, which must pass the entries of a child in order.
    *
    * @param isNext whether it is a state whose previous version this node has written while the child has been running. That write has waited for any
    *     removal of the key by a node of the previous release.
    */
-  public void putDirectly(String key, ChildEntry entry, boolean isNext) {
+  public void commit(String key, ChildEntry entry, boolean isNext) {
     if (!entry.isUnreadable()) {
-      writer.putDirectly(key, entry, isNext);
+      committer.commit(key, entry, isNext);
     }
+  }
+
+  /** The number of attempts to write an entry through Infinispan so far. */
+  public long gridWrites() {
+    return committer.gridWrites();
   }
 
   /** The undecoded entry or state under a {@link RegistryKey}. */
@@ -226,6 +231,6 @@ public final class ChildRegistry implements AutoCloseable {
   /** Drops the pending writes, because this node is about to leave. */
   @Override
   public void close() {
-    writer.close();
+    committer.close();
   }
 }

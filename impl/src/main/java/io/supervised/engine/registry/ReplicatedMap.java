@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The segmented map, available on every member, in which the registry stores its entries. Thread-safe. */
@@ -26,38 +25,11 @@ public interface ReplicatedMap {
   CompletionStage<Optional<byte[]>> replace(String key, byte @Nullable [] expected, byte[] next);
 
   /**
-   * Sends an entry straight to its owners, which keep the newer version. Never blocks. Unless {@link #writesAllDirectly} holds, the key must be
-   * that of a state, and no {@link #remove} of it may be in flight.
-   *
-   * @param ended receives whether the members have the entry; must not block
-   * @return false, without calling {@code ended}, if that is not possible at present
-   */
-  default boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
-    return false;
-  }
-
-  /** Whether {@link #writeDirectly} may be used for every write of a key. */
-  default boolean writesAllDirectly(String key) {
-    return false;
-  }
-
-  /**
    * Writes a batch of entries at a low cost per entry, except where newer ones exist. Blocks until the members have them.
    *
    * @return the keys of the entries that the members have; the outcome for the others is unknown
    */
   Set<String> writeBatch(Map<String, byte[]> entries);
-
-  /**
-   * Asks whether the store allows an entry that the members have to be acknowledged. Returns at once; the callbacks must not block.
-   *
-   * @param confirmed runs at once, or with {@code supervised.store.on-failure=refuse} when the store has the entry; once overdue, it may be
-   *     dropped in favour of the callback of a newer entry
-   * @param overdue runs if the store fails or times out before that
-   */
-  default void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
-    confirmed.run();
-  }
 
   /**
    * Removes an entry, unless a newer one has replaced it.

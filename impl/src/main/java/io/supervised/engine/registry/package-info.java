@@ -3,8 +3,8 @@
  * its own copy. Only the holder of the name's segment writes it.
  *
  * <p>The core alone decides which children may run on which node. {@code ChildEntry} is an entry, and {@code EntryCodec} its stored form.
- * {@code ChildRegistry} reads and writes entries through the {@code ReplicatedMap}, which the area {@code cluster} implements, and reads those that
- * only a database has through the {@code EntryArchive}. Each read names its {@code Consistency}.
+ * {@code ChildRegistry} reads entries through the {@code ReplicatedMap}, which the area {@code cluster} implements, and reads those that
+ * only a database has through the {@code EntryArchive}. Each read names its {@code Consistency}. The {@code Committer} handles all writes.
  * {@code TombstoneHorizon} keeps purged names from returning.
  *
  * <p>The subpackages persist the entries in journals or a table ({@code store}, beginning with {@code Store}), move those of passivated children out of

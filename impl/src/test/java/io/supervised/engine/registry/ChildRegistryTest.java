@@ -44,7 +44,7 @@ class ChildRegistryTest {
   void entries_queued_before_open_are_written_after_it() {
     registry.put("x", active("x", 1));
     assertThat(registry.read("x", Consistency.AVAILABLE)).isEmpty();
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await()
         .atMost(SOON)
         .untilAsserted(
@@ -53,20 +53,20 @@ class ChildRegistryTest {
 
   @Test
   void a_direct_write_does_not_overtake_the_queued_entry_of_its_child() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     map.failures.set(Integer.MAX_VALUE);
-    registry.putDirectly("x", ended(1, 1), false);
+    registry.commit("x", ended(1, 1), false);
     List<String> direct = new CopyOnWriteArrayList<>();
     map.direct = direct;
 
-    registry.putDirectly(RegistryKey.stateOf("x"), TestEntries.savedState(1, 1), true);
-    registry.putDirectly("y", started(1, 1), false);
+    registry.commit(RegistryKey.stateOf("x"), TestEntries.savedState(1, 1), true);
+    registry.commit("y", started(1, 1), false);
 
     assertThat(direct).containsExactly("y");
     map.failures.set(0);
     await().atMost(SOON).until(() -> map.entries.size() == 3);
     await().atMost(SOON).until(() -> {
-      registry.putDirectly("x", started(2, 2), false);
+      registry.commit("x", started(2, 2), false);
       return direct.contains("x");
     });
   }
@@ -77,7 +77,7 @@ class ChildRegistryTest {
     registry.put("x", active("x", 1));
     registry.put("y", active("y", 1));
     registry.put("y", active("y", 2));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(all())
@@ -88,7 +88,7 @@ class ChildRegistryTest {
 
   @Test
   void a_terminated_or_never_activated_child_is_not_listed() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", ended(1, 1));
     registry.put("y", started(1, 1));
     await().atMost(SOON).until(() -> map.entries.size() == 2);
@@ -100,7 +100,7 @@ class ChildRegistryTest {
 
   @Test
   void a_state_is_found_by_the_key_of_its_child_and_is_not_listed() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     String placed = RegistryKey.placed(3, "y");
     registry.put(RegistryKey.stateOf("x"), savedState(1, 7));
     registry.put(RegistryKey.stateOf(placed), savedState(1, 8));
@@ -120,7 +120,7 @@ class ChildRegistryTest {
 
   @Test
   void a_late_state_write_of_a_previous_holder_is_rejected() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 2));
     await().atMost(SOON).until(() -> map.entries.size() == 1);
     registry.put(RegistryKey.stateOf("x"), savedState(1, 7));
@@ -139,7 +139,7 @@ class ChildRegistryTest {
 
   @Test
   void a_state_in_a_newer_format_is_not_treated_as_absent() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     map.entries.put(RegistryKey.stateOf("x"), new byte[] {99, 1, 2, 3});
     assertThatThrownBy(
             () -> registry.readState("x", Consistency.ACKNOWLEDGED).flatMap(ChildEntry::savedState))
@@ -149,7 +149,7 @@ class ChildRegistryTest {
 
   @Test
   void a_write_over_an_entry_in_a_newer_format_is_dropped_and_reported() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     byte[] newer = {99, 1, 2, 3};
     map.entries.put("x", newer);
     registry.put("x", active("x", 1));
@@ -164,7 +164,7 @@ class ChildRegistryTest {
 
   @Test
   void an_entry_in_a_newer_format_is_visible_only_to_the_holder_of_its_segment() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     map.entries.put("x", new byte[] {99, 1, 2, 3});
     assertThat(registry.listings().in(1, List.of()))
         .containsExactly(Map.entry("x", ChildEntry.unreadable()));
@@ -178,14 +178,14 @@ class ChildRegistryTest {
     map.outOfMemory = true;
     registry.put("x", active("x", 1));
     registry.put("y", active("y", 1));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await().atMost(SOON).until(() -> map.entries.size() == 2);
   }
 
   @Test
   void a_listener_that_fails_is_notified_again() {
     listener.outOfMemory.set(true);
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 1));
     await().atMost(SOON).until(() -> listener.written.size() == 1);
     assertThat(listener.outOfMemory).isFalse();
@@ -194,7 +194,7 @@ class ChildRegistryTest {
   @Test
   void a_failed_write_is_retried() {
     map.failures.set(2);
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 1));
     await()
         .atMost(SOON)
@@ -205,7 +205,7 @@ class ChildRegistryTest {
 
   @Test
   void a_lookup_follows_a_name_to_its_latest_segment() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     ChildEntry last = afterMoves(2, started(1, 1));
     registry.put("x", afterMoves(1, placed(1, 70))); // the later move is not recorded here yet
     registry.put(RegistryKey.placed(70, "x"), afterMoves(2, placed(2, 80)));
@@ -218,7 +218,7 @@ class ChildRegistryTest {
 
   @Test
   void a_moving_name_stays_in_the_source_segment_until_it_arrives() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     ChildEntry leaving = afterMoves(2, moved(5, 70));
     registry.put("x", leaving);
     registry.put(
@@ -234,7 +234,7 @@ class ChildRegistryTest {
 
   @Test
   void a_late_write_of_a_previous_holder_has_no_effect_and_is_reported_as_superseded() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 2));
     await()
         .atMost(SOON)
@@ -247,7 +247,7 @@ class ChildRegistryTest {
 
   @Test
   void a_newer_write_does_not_undo_a_newer_decision() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", ended(2, 7));
     await().atMost(SOON).until(() -> map.entries.containsKey("x"));
     registry.put("x", rewritten(started(1, 5), 4));
@@ -257,7 +257,7 @@ class ChildRegistryTest {
 
   @Test
   void the_listener_receives_the_grid_views_before_and_after_a_write() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     map.topology.set(3);
     map.afterNextRead = () -> map.topology.set(4);
     registry.put("x", active("x", 1));
@@ -270,7 +270,7 @@ class ChildRegistryTest {
     List<String> names =
         IntStream.range(0, 20).mapToObj(number -> "x-" + number).toList();
     names.forEach(name -> registry.put(name, active(name, 1)));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await().atMost(SOON).until(() -> listener.written.size() == names.size());
     assertThat(map.batchSizes).containsExactly(names.size());
     assertThat(map.entries.keySet()).containsExactlyInAnyOrderElementsOf(names);
@@ -282,7 +282,7 @@ class ChildRegistryTest {
     List<String> names =
         IntStream.range(0, 20).mapToObj(number -> "x-" + number).toList();
     names.forEach(name -> registry.put(name, active(name, 1)));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await().atMost(SOON).until(() -> listener.written.size() == names.size());
     assertThat(map.batchSizes).isEmpty();
     assertThat(map.entries.keySet()).containsExactlyInAnyOrderElementsOf(names);
@@ -294,7 +294,7 @@ class ChildRegistryTest {
     List<String> names =
         IntStream.range(0, 20).mapToObj(number -> "x-" + number).toList();
     names.forEach(name -> registry.put(name, active(name, 1)));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await().atMost(SOON).until(() -> map.batchStarted);
     registry.put("x-1", active("x-1", 2));
     names.forEach(name -> registry.put("next-" + name, active("next-" + name, 1)));
@@ -311,7 +311,7 @@ class ChildRegistryTest {
     for (int number = 0; number < 20; number++) {
       registry.put("x-" + number, active("x-" + number, 1));
     }
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     await().atMost(SOON).until(() -> listener.written.size() == 19);
     await().atMost(SOON).until(() -> listener.superseded.contains("x-3"));
     assertThat(registry.read("x-3", Consistency.AVAILABLE)).contains(active("x-3", 2));
@@ -320,7 +320,7 @@ class ChildRegistryTest {
   @Test
   void a_write_is_retried_if_the_entry_changes_after_it_was_read() {
     map.afterNextRead = () -> map.entries.put("x", EntryCodec.of(active("x", 2)));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 3));
     await()
         .atMost(SOON)
@@ -332,7 +332,7 @@ class ChildRegistryTest {
   void a_write_succeeds_although_the_local_copy_is_stale() {
     map.entries.put("x", EntryCodec.of(active("x", 2)));
     map.outdated.put("x", EntryCodec.of(active("x", 1)));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 3));
     await().atMost(SOON).until(() -> !listener.written.isEmpty());
     assertThat(map.entries).containsEntry("x", EntryCodec.of(active("x", 3)));
@@ -342,7 +342,7 @@ class ChildRegistryTest {
   void an_older_write_is_rejected_although_the_local_copy_is_stale() {
     map.entries.put("x", EntryCodec.of(active("x", 3)));
     map.outdated.put("x", EntryCodec.of(active("x", 1)));
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 2));
     await().atMost(SOON).until(() -> listener.superseded.contains("x"));
     assertThat(map.entries).containsEntry("x", EntryCodec.of(active("x", 3)));
@@ -353,7 +353,7 @@ class ChildRegistryTest {
     byte[] frame = EntryCodec.of(active("x", 1));
     frame[0]++;
     map.entries.put("x", frame);
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     registry.put("x", active("x", 2));
     registry.put("y", active("y", 1));
     await()
@@ -370,14 +370,14 @@ class ChildRegistryTest {
     byte[] frame = EntryCodec.of(active("x", 1));
     frame[TestFrames.DESIRED_STATE_OFFSET] = 99;
     map.entries.put("x", frame);
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     assertThat(registry.read("x", Consistency.AVAILABLE)).isEmpty();
     assertThat(all()).isEmpty();
   }
 
   @Test
   void a_watcher_is_not_notified_of_placement_entries() {
-    registry.open(map, listener);
+    registry.open(map, map.targets(), listener);
     List<String> events = new ArrayList<>();
     registry.watch(
         "x"::equals,

@@ -16,7 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A single-node map with injectable faults. */
@@ -36,18 +35,20 @@ public final class InMemoryReplicatedMap implements ReplicatedMap {
   /** The keys that were written directly; null while the topology does not allow that. */
   volatile @Nullable List<String> direct;
 
-  @Override
-  public boolean writesAllDirectly(String key) {
-    return true;
+  /** For a registry without a store, whose writes all go through its map. */
+  public static final CommitTargets INDIRECT =
+      new CommitTargets((key, entry, outcome) -> false, CommitTargets.Storage.NONE);
+
+  CommitTargets targets() {
+    return new CommitTargets(this::writeDirectly, CommitTargets.Storage.NONE);
   }
 
-  @Override
-  public boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
+  private boolean writeDirectly(String key, byte[] entry, CommitTargets.Outcome outcome) {
     List<String> keys = direct;
     if (keys != null) {
       keys.add(key);
       entries.put(key, entry);
-      ended.accept(true);
+      outcome.ended(true);
     }
     return keys != null;
   }

@@ -32,7 +32,7 @@ class TombstoneHorizonTest {
 
   @Test
   void the_horizon_is_stored_in_the_registry_but_not_listed() {
-    registry.open(map, new RecordingWriteListener());
+    registry.open(map, map.targets(), new RecordingWriteListener());
     assertThat(registry.horizon(name -> name)).isEqualTo(TombstoneHorizon.NONE);
     registry.put(RegistryKey.stateOf(TombstoneHorizon.NAME), horizon.entry(written(3, 1)));
     await().atMost(SOON).until(() -> registry.horizon(name -> name).equals(horizon));
@@ -54,7 +54,7 @@ class TombstoneHorizonTest {
     put(RegistryKey.stateOf("old"), savedState(1, 1));
     put("new", started(2, 8));
     put(RegistryKey.stateOf("new"), savedState(1, 1));
-    registry.open(map, new RecordingWriteListener());
+    registry.open(map, map.targets(), new RecordingWriteListener());
     registry.purge(List.of("old", "new", "unknown"), horizon);
     assertThat(map.entries).containsOnlyKeys("new", RegistryKey.stateOf("new"));
   }

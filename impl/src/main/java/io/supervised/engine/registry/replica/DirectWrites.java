@@ -8,6 +8,8 @@ import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
+import io.supervised.engine.registry.CommitTargets;
+import io.supervised.engine.registry.CommitTargets.Outcome;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * topology is the sender's both before and afterwards. Any state transfer from that owner begins later, and so includes the change. Without the
  * confirmation of every owner, the holder repeats a write through the data grid. Thread-safe; no method blocks.
  */
-public final class DirectWrites implements FrameChannel.Receiver {
+public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Receiver {
   /** The format level from which entries and removals are sent too. Until then, the data grid removes keys. */
   public static final int ENTRY_LEVEL = 4;
 
@@ -90,13 +92,6 @@ public final class DirectWrites implements FrameChannel.Receiver {
    */
   public record Members(FormatGate formats, Supplier<Set<UUID>> withoutObservers) {}
 
-  /** Receives the outcome of a write, once. Must not block. */
-  @FunctionalInterface
-  public interface Outcome {
-    /** If the write is not {@code confirmed}, any of the owners may have it. */
-    void ended(boolean confirmed);
-  }
-
   private final UUID self;
   private final Members members;
   private final Scheduler scheduler;
@@ -142,7 +137,7 @@ public final class DirectWrites implements FrameChannel.Receiver {
     observers.add(observer);
   }
 
-  /** Whether every write of a key may be direct. It must then be removed directly too, since nothing orders the two paths. */
+  @Override
   public boolean covers(String key) {
     return !RegistryKey.isInternal(key) && members.formats().allows(ENTRY_LEVEL);
   }
@@ -171,7 +166,7 @@ public final class DirectWrites implements FrameChannel.Receiver {
 
   // ---- at the holder
 
-  /** Starts a write; false if it must go through the data grid, in which case {@code outcome} is not called. */
+  @Override
   public boolean write(String key, byte[] entry, Outcome outcome) {
     Replica local = replica;
     Topology topology = local == null ? null : local.stableTopology();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.StartupException;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.CommitTargets;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.spill.LoadedEntries;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * Persists the entries of the registry, so that they survive a restart of all nodes. Each incarnation of a node calls {@link #open}, {@link #start},
  * {@link #catchUp} and {@link #close}, in this order. Thread-safe.
  */
-public final class Store {
+public final class Store implements CommitTargets.Storage {
 
   private final StoreLocation location;
   private final FailurePolicy policy;
@@ -296,7 +297,18 @@ public final class Store {
     return open == null ? CompletableFuture.completedFuture(null) : open.write(change);
   }
 
-  /** Implements {@link io.supervised.engine.registry.ReplicatedMap#confirm}. Writes the entry unless this node has just done so. */
+  /** Each owner has written its own journal, and {@link #confirm} writes the row of a strict store. */
+  @Override
+  public void writeThrough(String key, byte[] entry, Runnable done) {
+    if (isShared() && !policy.refuses()) {
+      var unused = write(key, entry).thenRun(done);
+    } else {
+      done.run();
+    }
+  }
+
+  /** Writes the entry unless this node has just done so. */
+  @Override
   public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
     StoreWriter open = writer;
     if (!policy.refuses()) {

@@ -336,7 +336,7 @@ final class RegistryStorage implements SegmentStorage {
     segment.passivation.written(child, entry);
     host.groups().onEntry(child, entry);
     host.reader().learn(number, child, entry);
-    host.registry().putDirectly(host.reader().key(number, child), entry, false);
+    host.registry().commit(host.reader().key(number, child), entry, false);
   }
 
   @Override

@@ -263,7 +263,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     String key = RegistryKey.stateOf(host.reader().key(segment, child));
     boolean isNext = established.contains(child);
     lookedUp.remove(child);
-    Runnable write = () -> host.registry().putDirectly(key, state, isNext);
+    Runnable write = () -> host.registry().commit(key, state, isNext);
     if (!Batch.runAtEnd(write)) { // without holding up the other segments
       write.run();
     }

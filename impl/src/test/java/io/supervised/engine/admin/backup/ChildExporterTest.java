@@ -11,6 +11,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.InMemoryReplicatedMap;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.ReplicatedMap;
@@ -111,7 +112,7 @@ class ChildExporterTest {
           return entries.get(arguments[0]);
         });
     try (ChildRegistry registry = new ChildRegistry("exporter-test")) {
-      registry.open((ReplicatedMap) grid, (WriteListener) grid);
+      registry.open((ReplicatedMap) grid, InMemoryReplicatedMap.INDIRECT, (WriteListener) grid);
       return new ChildExporter(new RegistryLookup(registry, name -> 0), warning -> {}).export(NAME);
     }
   }

@@ -7,6 +7,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.node.event.SupervisorEvent.StartedAnywhere;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.InMemoryReplicatedMap;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TestFrames;
@@ -66,7 +67,7 @@ class ClusterWatchTest {
     try (ChildRegistry registry = new ChildRegistry("watch-test-registry");
         EventDispatcher events = new EventDispatcher(
             listener, "watch-test-events", getClass().getClassLoader(), System::nanoTime)) {
-      registry.open(map, new NoWrites());
+      registry.open(map, InMemoryReplicatedMap.INDIRECT, new NoWrites());
       new ClusterWatch(events).begin(listener, registry, self);
     }
   }

@@ -8,6 +8,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.InMemoryReplicatedMap;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
@@ -56,6 +57,7 @@ final class StoredRegistry implements AutoCloseable {
               case "list" -> new SegmentListing(Map.of(), 0);
               default -> throw new UnsupportedOperationException(operation.getName());
             }),
+        InMemoryReplicatedMap.INDIRECT,
         Intercepted.of(WriteListener.class, null, (operation, arguments, real) -> null));
   }
 

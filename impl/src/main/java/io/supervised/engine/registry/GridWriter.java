@@ -22,18 +22,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes entries to the data grid on a dedicated thread, only the newest one of each child. Entries that accumulate while it is busy are
+ * Replicates entries through Infinispan on a dedicated thread, only the newest one of each child. Entries that accumulate while it is busy are
  * written as a batch, which costs the grid much less. An entry is never replaced by an older one, regardless of which node writes it and
  * how late. Failed writes are retried. Thread-safe.
  */
-final class RegistryWriter implements AutoCloseable {
+final class GridWriter implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 100;
   private static final int MAX_IN_FLIGHT = 256;
@@ -53,12 +53,22 @@ final class RegistryWriter implements AutoCloseable {
   private final Map<String, Integer> unfinished = new ConcurrentHashMap<>();
 
   private final AtomicInteger failures = new AtomicInteger();
+  private final AtomicLong attempts = new AtomicLong();
   private volatile @Nullable ReplicatedMap map;
-  private volatile @Nullable WriteListener listener;
+  private volatile @Nullable Outcomes outcomes;
   private CountDownLatch lastBatch = new CountDownLatch(0); // the last batch; writer thread only
   private boolean closed;
 
-  RegistryWriter(String threadName) {
+  /** Receives the outcome of each write. Must not block. */
+  interface Outcomes {
+    /** The owners have an entry whose write began in the view {@code before}. */
+    void replicated(String key, ChildEntry entry, byte[] frame, GridView before);
+
+    /** The entry was dropped, because the data grid has a newer one, or one of a later holder. */
+    void superseded(String key, ChildEntry entry, ChildEntry by);
+  }
+
+  GridWriter(String threadName) {
     this.thread = DaemonThreads.create(this::writeUntilClosed, threadName);
     this.batching =
         Executors.newSingleThreadExecutor(DaemonThreads.factory(threadName + "-batches"));
@@ -66,8 +76,8 @@ final class RegistryWriter implements AutoCloseable {
   }
 
   /** Attaches the map to write to, and the listener that receives the outcomes. */
-  void open(ReplicatedMap replicated, WriteListener writeListener) {
-    listener = writeListener;
+  void open(ReplicatedMap replicated, Outcomes listener) {
+    outcomes = listener;
     map = replicated;
     lock.lock();
     try {
@@ -94,34 +104,20 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  /**
-   * Writes an entry on the calling thread, straight to its owners. Queues it if they do not all confirm it, or if it would overtake the entry of its
-   * child. Never blocks.
-   *
-   * @param isNext whether it is a state whose previous version this node has written while the child has been running
-   */
-  void putDirectly(String key, ChildEntry entry, boolean isNext) {
-    ReplicatedMap replicated = map;
-    if (replicated == null
-        || !(isNext || replicated.writesAllDirectly(key))
-        || unfinished.containsKey(RegistryKey.childOf(key))) {
-      put(key, entry);
-      return;
-    }
-    orRetry(key, entry, () -> {
-      GridView before = replicated.view();
-      byte[] frame = EntryCodec.of(entry);
-      Consumer<Boolean> ended = confirmed -> {
-        if (confirmed) {
-          orRetry(key, entry, () -> confirm(key, entry, frame, before, replicated.view()));
-        } else {
-          put(key, entry);
-        }
-      };
-      if (!replicated.writeDirectly(key, frame, ended)) {
-        put(key, entry);
-      }
-    });
+  /** Queues an entry whose commit has failed, and backs off before the next write. */
+  void retry(String key, ChildEntry entry, Throwable failure) {
+    RegistryLog.LOG.debugf(failure, "entry of '%s' not written", key);
+    failures.incrementAndGet();
+    put(key, entry);
+  }
+
+  /** Whether the entry of a child is queued or in flight. */
+  boolean isWriting(String child) {
+    return unfinished.containsKey(child);
+  }
+
+  long attempts() {
+    return attempts.get();
   }
 
   /** Drops the pending writes. */
@@ -147,6 +143,7 @@ final class RegistryWriter implements AutoCloseable {
     try {
       while (true) {
         Map<String, ChildEntry> batch = take();
+        attempts.addAndGet(batch.size());
         if (batch.size() < MIN_BATCH_SIZE || !submitBatch(batch)) {
           writeIndividually(batch);
         }
@@ -269,31 +266,12 @@ final class RegistryWriter implements AutoCloseable {
     } finally {
       finished(frames.keySet());
     }
-    GridView after = replicated.view();
     for (String key : written) {
-      confirm(key, requireNonNull(batch.get(key)), requireNonNull(frames.get(key)), before, after);
+      requireNonNull(outcomes)
+          .replicated(key, requireNonNull(batch.get(key)), requireNonNull(frames.get(key)), before);
       handled(key);
     }
     return written;
-  }
-
-  /** Every successful write ends here, also a retry that found its entry in the grid, so none bypasses the store. */
-  private void confirm(
-      String key, ChildEntry entry, byte[] frame, GridView before, GridView after) {
-    WriteListener writeListener = requireNonNull(listener);
-    Runnable written =
-        () -> orRetry(key, entry, () -> writeListener.written(key, entry.written(), before, after));
-    Runnable overdue = () ->
-        orRetry(key, entry, () -> writeListener.notStored(key, entry.written(), before, after));
-    orRetry(key, entry, () -> requireNonNull(map).confirm(key, frame, written, overdue));
-  }
-
-  private void orRetry(String key, ChildEntry entry, Runnable step) {
-    try {
-      step.run();
-    } catch (RuntimeException | Error problem) {
-      failed(key, entry, problem);
-    }
   }
 
   // ---- single writes
@@ -317,7 +295,7 @@ final class RegistryWriter implements AutoCloseable {
       finished(List.of(child));
       permits.release();
       if (problem != null) {
-        failed(child, entry, problem); // also if notifying the listener failed
+        retry(child, entry, problem); // also if notifying the listener failed
       }
       handled(child);
     });
@@ -326,24 +304,23 @@ final class RegistryWriter implements AutoCloseable {
   /** Attempts to write an entry. The stage completes with the action that handles the outcome. */
   private CompletionStage<Runnable> attempt(String child, ChildEntry entry) {
     ReplicatedMap replicated = requireNonNull(map);
-    WriteListener writeListener = requireNonNull(listener);
+    Outcomes listener = requireNonNull(outcomes);
     GridView before = replicated.view();
     byte[] frame = EntryCodec.of(entry);
     byte[] found = conflicts.remove(child);
     byte[] present = found == null ? replicated.get(child) : found;
     if (present != null && EntryCodec.isNewer(present, frame)) {
-      return CompletableFuture.completedStage(() -> writeListener.superseded(
-          child, entry.written(), EntryCodec.readOrUnreadable(child, present)));
+      return CompletableFuture.completedStage(
+          () -> listener.superseded(child, entry, EntryCodec.readOrUnreadable(child, present)));
     }
     Optional<ChildEntry> later = laterHolder(replicated, child, frame);
     if (later.isPresent()) {
-      return CompletableFuture.completedStage(
-          () -> writeListener.superseded(child, entry.written(), later.get()));
+      return CompletableFuture.completedStage(() -> listener.superseded(child, entry, later.get()));
     }
     return replicated
         .replace(child, present, frame)
         .thenApply(other -> other.isEmpty()
-            ? () -> confirm(child, entry, frame, before, replicated.view())
+            ? () -> listener.replicated(child, entry, frame, before)
             : () -> retryAfterConflict(child, other.get(), entry));
   }
 
@@ -361,11 +338,5 @@ final class RegistryWriter implements AutoCloseable {
     return childFrame != null && EntryCodec.hasLaterHolder(childFrame, frame)
         ? EntryCodec.read(child, childFrame)
         : Optional.empty();
-  }
-
-  private void failed(String child, ChildEntry entry, Throwable problem) {
-    RegistryLog.LOG.debugf(problem, "entry of '%s' not written", child);
-    failures.incrementAndGet();
-    put(child, entry);
   }
 }

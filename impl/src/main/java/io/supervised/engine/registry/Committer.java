@@ -1,0 +1,126 @@
+package io.supervised.engine.registry;
+
+import io.supervised.engine.core.GridView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits every write of the registry in three steps: it replicates the entry to its owners, passes it to the store, and reports the outcome to the
+ * {@link WriteListener}. The holder then applies the {@link io.supervised.engine.core.WriteRule}.
+ *
+ * <p>An entry goes straight to its owners while the data grid is stable. Otherwise, and after a failure in any step, the {@link GridWriter}
+ * replicates it through Infinispan. The writes of one {@link io.supervised.engine.base.thread.Batch} share one message to each owner. Thread-safe;
+ * only {@link #close} blocks.
+ */
+final class Committer implements AutoCloseable {
+
+  private final GridWriter grid;
+  private volatile @Nullable Destination destination;
+
+  private record Destination(ReplicatedMap map, CommitTargets targets, WriteListener listener) {}
+
+  Committer(String threadName) {
+    this.grid = new GridWriter(threadName);
+  }
+
+  /** Begins to write, also the entries that were queued before. */
+  void open(ReplicatedMap map, CommitTargets targets, WriteListener listener) {
+    Destination opened = new Destination(map, targets, listener);
+    destination = opened;
+    grid.open(map, new GridWriter.Outcomes() {
+      @Override
+      public void replicated(String key, ChildEntry entry, byte[] frame, GridView before) {
+        new Write(opened, key, entry, frame, before).confirm();
+      }
+
+      @Override
+      public void superseded(String key, ChildEntry entry, ChildEntry by) {
+        listener.superseded(key, entry.written(), by);
+      }
+    });
+  }
+
+  /** Implements {@link ChildRegistry#put}. */
+  void commitThroughGrid(String key, ChildEntry entry) {
+    grid.put(key, entry);
+  }
+
+  /** Implements {@link ChildRegistry#commit}. A write must not overtake a queued entry of its child. */
+  void commit(String key, ChildEntry entry, boolean isNext) {
+    Destination opened = destination;
+    if (opened == null
+        || !(isNext || opened.targets().owners().covers(key))
+        || grid.isWriting(RegistryKey.childOf(key))) {
+      grid.put(key, entry);
+      return;
+    }
+    try {
+      new Write(opened, key, entry, EntryCodec.of(entry), opened.map().view()).replicate();
+    } catch (RuntimeException | Error failure) {
+      grid.retry(key, entry, failure);
+    }
+  }
+
+  /** The number of attempts to write an entry through Infinispan so far. */
+  long gridWrites() {
+    return grid.attempts();
+  }
+
+  /** Drops the pending writes. */
+  @Override
+  public void close() {
+    grid.close();
+  }
+
+  /** One attempt to commit an entry. */
+  private final class Write {
+    private final Destination to;
+    private final String key;
+    private final ChildEntry entry;
+    private final byte[] frame;
+    private final GridView before;
+
+    Write(Destination to, String key, ChildEntry entry, byte[] frame, GridView before) {
+      this.to = to;
+      this.key = key;
+      this.entry = entry;
+      this.frame = frame;
+      this.before = before;
+    }
+
+    void replicate() {
+      if (!to.targets().owners().write(key, frame, this::onReplies)) {
+        grid.put(key, entry);
+      }
+    }
+
+    private void onReplies(boolean confirmed) {
+      if (confirmed) {
+        orRetry(() -> to.targets().storage().writeThrough(key, frame, this::confirm));
+      } else {
+        grid.put(key, entry);
+      }
+    }
+
+    /** Every replicated entry passes here, also a retry that found itself in the data grid, so none bypasses the store. */
+    void confirm() {
+      orRetry(() -> {
+        GridView after = to.map().view();
+        to.targets()
+            .storage()
+            .confirm(
+                key,
+                frame,
+                () -> orRetry(() -> to.listener().written(key, entry.written(), before, after)),
+                () -> orRetry(() -> to.listener().notStored(key, entry.written(), before, after)));
+      });
+    }
+
+    private void orRetry(Runnable step) {
+      try {
+        step.run();
+      } catch (RuntimeException | Error failure) { // including OutOfMemoryError
+        grid.retry(key, entry, failure);
+      }
+    }
+  }
+}
