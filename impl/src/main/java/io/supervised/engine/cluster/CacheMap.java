@@ -5,7 +5,6 @@ import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.cluster.patch.RemoteReader;
-import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.SegmentListing;
@@ -29,6 +28,7 @@ import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
 import org.infinispan.CacheStream;
 import org.infinispan.commons.CacheException;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -147,6 +147,15 @@ public final class CacheMap implements ImportTarget {
   @Override
   public byte @Nullable [] get(String key) {
     try {
+      // An owner reads its own copy, unless a topology change may have discarded that meanwhile.
+      LocalizedCacheTopology before = topology();
+      if (before.isConnected() && before.isReadOwner(key)) {
+        byte[] own = getLocal(key);
+        if (before.getTopologyId() == topology().getTopologyId()
+            && cache.getStatus().allowInvocations()) {
+          return own;
+        }
+      }
       return replicated ? cache.get(key) : remote.read(() -> cache.getAsync(key));
     } catch (CacheException failed) {
       throw unreadable(failed);
@@ -226,8 +235,8 @@ public final class CacheMap implements ImportTarget {
 
   @Override
   public byte @Nullable [] getLocal(String key) {
-    CacheEntry<?, ?> entry = cache.getAdvancedCache().getDataContainer().peek(key);
-    return entry == null ? null : StorageFormat.frame(entry.getValue());
+    CacheEntry<?, ?> entry = container.peek(key);
+    return entry == null ? null : (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
   }
 
   @Override
@@ -323,7 +332,8 @@ public final class CacheMap implements ImportTarget {
     } else {
       container.forEach(
           IntSets.immutableSet(segment),
-          entry -> action.accept((String) entry.getKey(), StorageFormat.frame(entry.getValue())));
+          entry -> action.accept((String) entry.getKey(), (byte[])
+              ByteArrayWrapper.INSTANCE.unwrap(entry.getValue())));
     }
     checkRunning();
   }

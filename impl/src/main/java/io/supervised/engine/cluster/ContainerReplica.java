@@ -2,7 +2,6 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.NewestEntrySegment;
-import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
 import io.supervised.engine.registry.store.Store;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -96,7 +96,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
   @Override
   public byte @Nullable [] get(String key) {
     CacheEntry<?, ?> entry = container.peek(partitioner.getSegment(key), key);
-    return entry == null ? null : StorageFormat.frame(entry.getValue());
+    return entry == null ? null : (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
   }
 
   @Override
@@ -121,10 +121,11 @@ public final class ContainerReplica implements DirectWrites.Replica {
     container.compute(
         partitioner.getSegment(key),
         key,
-        (same, present, factory) ->
-            present == null || Arrays.equals(StorageFormat.frame(present.getValue()), expected)
-                ? null
-                : present);
+        (same, present, factory) -> present == null
+                || Arrays.equals(
+                    (byte[]) ByteArrayWrapper.INSTANCE.unwrap(present.getValue()), expected)
+            ? null
+            : present);
     journals.ifPresentOrElse(store -> store.remove(key, expected).thenRun(done), done);
   }
 }

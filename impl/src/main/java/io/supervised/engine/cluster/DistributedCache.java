@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
-import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.PartitionedCache;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.InternalCacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -143,7 +143,8 @@ public final class DistributedCache implements PartitionedCache {
   }
 
   private static void put(InternalCacheEntry<Object, Object> entry, Map<String, byte[]> entries) {
-    entries.put((String) entry.getKey(), StorageFormat.frame(entry.getValue()));
+    entries.put(
+        (String) entry.getKey(), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue()));
   }
 
   private LocalizedCacheTopology topology() {

@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
-import io.supervised.engine.cluster.patch.StorageFormat;
 import io.supervised.engine.registry.spill.Spiller;
 import io.supervised.engine.registry.store.Store;
 import java.util.EnumSet;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.infinispan.Cache;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.container.DataContainer;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.factories.ComponentRegistry;
@@ -88,7 +88,7 @@ public final class WriteThroughStore
     }
 
     return target
-        .write(String.valueOf(entry.getKey()), StorageFormat.frame(value))
+        .write(String.valueOf(entry.getKey()), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(value))
         .thenRunAsync(() -> {}, next); // frees the store's thread for other writes
   }
 
@@ -102,7 +102,8 @@ public final class WriteThroughStore
     return target == null || next == null || removed == null
         ? CompletableFuture.completedStage(null)
         : target
-            .remove(String.valueOf(key), StorageFormat.frame(removed.getValue()))
+            .remove(
+                String.valueOf(key), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(removed.getValue()))
             .thenApplyAsync(done -> true, next);
   }
 

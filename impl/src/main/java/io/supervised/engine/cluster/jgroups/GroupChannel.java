@@ -2,9 +2,10 @@ package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.cluster.patch.FixedStack;
+import io.supervised.engine.cluster.patch.GridDiscovery;
 import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.GridTransport;
-import io.supervised.engine.cluster.patch.MergeTrigger;
+import io.supervised.engine.cluster.patch.SplitDetector;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.MembershipChangePolicy;
+import org.jgroups.stack.Protocol;
 import org.jgroups.util.DefaultSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -87,22 +89,22 @@ public final class GroupChannel {
 
   /** The control network has just connected to a node. Has no effect on the application's channel. */
   public void onPeerConnected(NodePorts endpoint) {
-    ownTransport()
-        .ifPresent(transport -> new MergeTrigger(channel, transport).onPeerConnected(endpoint));
+    own(SplitDetector.class).ifPresent(views -> views.onPeerConnected(endpoint));
+  }
+
+  /** Empty for the application's channel. */
+  private <P extends Protocol> Optional<P> own(Class<P> patch) {
+    return Optional.ofNullable(channel.getProtocolStack().findProtocol(patch));
   }
 
   /** Empty for the application's channel. */
   public Optional<GridTransport> ownTransport() {
-    return channel.getProtocolStack().getTransport() instanceof GridTransport transport
-        ? Optional.of(transport)
-        : Optional.empty();
+    return own(GridTransport.class);
   }
 
   /** The control network has given up an address. The application's channel has its own discovery. */
   public void forget(NodePorts endpoint) {
-    if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
-      new MergeTrigger(channel, transport).forget(endpoint);
-    }
+    own(GridDiscovery.class).ifPresent(discovery -> discovery.forget(endpoint));
   }
 
   /** Opens a frame channel in a separate fork. */

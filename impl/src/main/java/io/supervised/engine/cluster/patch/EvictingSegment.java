@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Predicate;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.commons.util.IteratorMapper;
 import org.infinispan.container.entries.ImmortalCacheEntry;
@@ -84,7 +85,7 @@ public final class EvictingSegment extends AbstractMap<Object, InternalCacheEntr
   @Override
   public void putNoReturn(Object key, InternalCacheEntry<Object, Object> entry) {
     String name = (String) key;
-    byte[] next = StorageFormat.frame(entry.getValue());
+    byte[] next = (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
     synchronized (entries) {
       byte[] present = RegistryKey.isInternal(name) ? null : entries.get(name);
       if (present == null || !EntryCodec.isNewer(present, next)) {

@@ -1,14 +1,20 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.cluster.peer.NodePorts;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCPPING;
+import org.jgroups.stack.IpAddress;
 import org.jgroups.util.Responses;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +49,31 @@ public final class GridDiscovery extends TCPPING {
           .<GridMembership>findProtocol(GridMembership.class)
           .probe(member -> !member.equals(sender)
               && port.equals(down(new Event(Event.GET_PHYSICAL_ADDRESS, member))));
+    }
+  }
+
+  /** Adds an address at which a node has been seen. */
+  void learn(IpAddress address) {
+    discoveryRequestReceived(null, null, address);
+  }
+
+  /** Removes an address from the initial hosts, where JGroups would look for a grid to merge with for ever. Returns at once. */
+  public void forget(NodePorts endpoint) {
+    timer.execute(() -> remove(addressOf(endpoint)));
+  }
+
+  private synchronized void remove(IpAddress address) {
+    setInitialHosts2(getInitialHosts().stream()
+        .filter(host -> !host.equals(address))
+        .collect(Collectors.toCollection(ArrayList::new)));
+  }
+
+  /** May wait for the DNS. */
+  static IpAddress addressOf(NodePorts endpoint) {
+    try {
+      return new IpAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
+    } catch (UnknownHostException gone) {
+      throw new IllegalStateException(gone);
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.container.entries.InternalCacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.container.impl.PeekableTouchableContainerMap;
@@ -59,6 +60,6 @@ public final class NewestEntrySegment extends PeekableTouchableContainerMap<Obje
   }
 
   private static byte[] frame(InternalCacheEntry<Object, Object> entry) {
-    return StorageFormat.frame(entry.getValue());
+    return (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
   }
 }

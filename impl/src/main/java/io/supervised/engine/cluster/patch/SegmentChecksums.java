@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.infinispan.Cache;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.hash.MurmurHash3;
 import org.infinispan.commons.marshall.Marshaller;
 import org.infinispan.commons.util.IntSet;
@@ -65,7 +66,8 @@ public final class SegmentChecksums extends SegmentHashTracker {
       int[] counts = new int[buckets];
       container.forEach(IntSets.immutableSet(segment), entry -> {
         int bucket = SegmentHasher.computeBucket(entry.getKey(), buckets, keys);
-        sums[bucket] += hash((String) entry.getKey(), StorageFormat.frame(entry.getValue()));
+        sums[bucket] += hash(
+            (String) entry.getKey(), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue()));
         counts[bucket]++;
       });
       for (int bucket = 0; bucket < buckets; bucket++) {

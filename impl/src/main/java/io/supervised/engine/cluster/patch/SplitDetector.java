@@ -1,22 +1,30 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.PingData;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.protocols.pbcast.NakAckHeader2;
+import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares views as soon as a node reports a different one, and again until they agree. No write is acknowledged while members are in
- * different views, and the periodic check of MERGE3 takes seconds per attempt. Public for JGroups, which creates it.
+ * Compares views as soon as a node is reachable again or reports a different one, and again until they agree. No write is acknowledged while members
+ * are in different views, and JGroups alone would wait seconds for TCP retransmission and for each periodic check of MERGE3. Public for JGroups, which creates it.
  *
- * <p>Can be removed once MERGE3 reacts to the views that it receives.
+ * <p>Can be removed once MERGE3 reacts to the views that it receives, and JGroups can reconnect to a peer and retransmit on request.
  */
 public final class SplitDetector extends MERGE3 {
 
@@ -24,11 +32,50 @@ public final class SplitDetector extends MERGE3 {
   private static final long COMPARE_MILLIS = 200;
   private static final long REPEAT_MILLIS = 500;
 
+  /** The time by which a peer that has connected responds. Messages are repeated later, because one of two simultaneous connections is closed. */
+  private static final long RESPONSE_MILLIS = 100;
+
+  private static final long RESEND_MILLIS = 400;
+
   /** The view for which a comparison is in progress. */
   private final AtomicReference<@Nullable View> comparing = new AtomicReference<>();
 
   public SplitDetector() {
     setId(ClassConfigurator.getProtocolId(MERGE3.class));
+  }
+
+  /** The control network has just connected to a node; returns at once. */
+  public void onPeerConnected(NodePorts endpoint) {
+    scheduleIfConnected(0, () -> reconnect(GridDiscovery.addressOf(endpoint)));
+  }
+
+  private void reconnect(IpAddress address) {
+    stack.<GridDiscovery>findProtocol(GridDiscovery.class).learn(address);
+    if (((GridTransport) getTransport()).closeSilent(address) || !isMember(address)) {
+      sendInfo();
+      scheduleIfConnected(RESEND_MILLIS, this::sendInfo);
+    }
+    announceHighestSeqno(); // any closed connection loses its messages in flight
+    scheduleIfConnected(RESPONSE_MILLIS, this::announceHighestSeqno);
+    scheduleIfConnected(RESEND_MILLIS, this::announceHighestSeqno);
+  }
+
+  private boolean isMember(IpAddress address) {
+    return stack.getChannel().getView().getMembers().stream()
+        .anyMatch(member -> address.equals(down(new Event(Event.GET_PHYSICAL_ADDRESS, member))));
+  }
+
+  /** Announces the sequence number of the last multicast, so that members request any missing messages immediately. */
+  private void announceHighestSeqno() {
+    NAKACK2 messages = stack.findProtocol(NAKACK2.class);
+    messages
+        .getDownProtocol()
+        .down(new EmptyMessage(null)
+            .putHeader(
+                messages.getId(),
+                NakAckHeader2.createHighestSeqnoHeader(messages.getCurrentSeqno()))
+            .setFlag(Message.Flag.OOB, Message.Flag.NO_FC)
+            .setFlag(Message.TransientFlag.DONT_LOOPBACK, Message.TransientFlag.DONT_BLOCK));
   }
 
   @Override
@@ -53,8 +100,16 @@ public final class SplitDetector extends MERGE3 {
   }
 
   private void scheduleInView(View own, long delayMillis, Runnable step) {
+    scheduleIf(() -> own.equals(view) && isInfoSenderRunning(), delayMillis, step);
+  }
+
+  private void scheduleIfConnected(long delayMillis, Runnable step) {
+    scheduleIf(stack.getChannel()::isConnected, delayMillis, step);
+  }
+
+  private void scheduleIf(BooleanSupplier stillNeeded, long delayMillis, Runnable step) {
     Runnable guarded = () -> {
-      if (own.equals(view) && isInfoSenderRunning()) {
+      if (stillNeeded.getAsBoolean()) {
         step.run();
       }
     };

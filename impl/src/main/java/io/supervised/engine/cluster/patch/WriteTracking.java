@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.patch;
 import io.supervised.engine.registry.EntryCodec;
 import org.infinispan.Cache;
 import org.infinispan.commands.write.PutKeyValueCommand;
+import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.context.Flag;
 import org.infinispan.context.InvocationContext;
@@ -80,13 +81,14 @@ public final class WriteTracking extends DDAsyncInterceptor {
         || !topology.isSegmentWriteOwner(write.getSegment())) {
       return;
     }
-    byte[] merged = StorageFormat.frame(write.getValue());
+    byte[] merged = (byte[]) ByteArrayWrapper.INSTANCE.unwrap(write.getValue());
     container.compute(
         write.getSegment(),
         write.getKey(),
-        (key, present, entries) ->
-            present == null || EntryCodec.isNewer(merged, StorageFormat.frame(present.getValue()))
-                ? entries.create(key, write.getValue(), write.getMetadata())
-                : present);
+        (key, present, entries) -> present == null
+                || EntryCodec.isNewer(
+                    merged, (byte[]) ByteArrayWrapper.INSTANCE.unwrap(present.getValue()))
+            ? entries.create(key, write.getValue(), write.getMetadata())
+            : present);
   }
 }

@@ -4,8 +4,8 @@
  *
  * <ul>
  *   <li>JGroups: {@code FixedStack} replaces the standard protocols with {@code GridTransport}, {@code GridDiscovery}, {@code SplitDetector},
- *       {@code SocketFailureDetector}, {@code SuspectVerifier}, {@code GridMembership} and {@code UnicastCredits}. {@code DirectBundler} and
- *       {@code DirectDelivery} save thread switches.
+ *       {@code SocketFailureDetector}, {@code SuspectVerifier}, {@code GridMembership} and {@code UnicastCredits}. {@code DirectDelivery}
+ *       saves a thread switch.
  *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code SegmentChecksums} and
  *       {@code WriteTracking}.
  *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code PendingRequestRetrier}, {@code DepartedListeners},

@@ -24,7 +24,7 @@ class PatchedClassesTest {
 
   private static final String TABLE = "patched-classes.csv";
   private static final List<String> NO_PATCHES =
-      List.of("InterceptedMethod", "LibraryCheck", "PrivateField", "StorageFormat", "package-info");
+      List.of("InterceptedMethod", "LibraryCheck", "PrivateField", "package-info");
 
   @ParameterizedTest
   @CsvFileSource(resources = TABLE)

@@ -24,7 +24,7 @@ import org.jgroups.ObjectMessage;
 import org.jgroups.Receiver;
 import org.junit.jupiter.api.Test;
 
-class DirectBundlerTest {
+class ConcurrentSendersTest {
 
   private static final int SENDERS = 8;
   private static final int MESSAGES = 2_000;
@@ -32,7 +32,7 @@ class DirectBundlerTest {
   private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
 
   @Test
-  void messages_of_a_thread_arrive_once_and_in_order_whether_batched_or_not() throws Exception {
+  void messages_of_a_thread_arrive_once_and_in_order() throws Exception {
     List<Integer> arrived = new CopyOnWriteArrayList<>();
     GroupChannel one = channel(0);
     GroupChannel other = channel(1);

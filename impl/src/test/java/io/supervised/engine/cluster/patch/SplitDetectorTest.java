@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two partitions of a data grid write independently and then merge. */
 @Tag("nodes")
-class MergeTriggerTest {
+class SplitDetectorTest {
 
   private static final long NEVER = Duration.ofHours(1).toMillis();
 
