@@ -4,12 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.registry.log.RegistryLog;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the {@link EntryArchive} for a {@link ChildRegistry}. Concurrent reads by key share one query, so a burst of activations takes one
- * connection. Every read blocks, and throws {@link StateUnavailableException} if the archive cannot answer. Thread-safe.
+ * connection. Every read except {@link #readLater} blocks, and throws {@link StateUnavailableException} if the archive cannot answer. Thread-safe.
  */
 public final class ArchiveReader {
 
@@ -30,6 +34,11 @@ public final class ArchiveReader {
   private final Lock querying = new ReentrantLock(true);
 
   private Batch collecting = new Batch();
+
+  /** The reads of {@link #readLater} that have not begun; null unless a task serves them. */
+  private @Nullable List<Request> requests;
+
+  private record Request(List<String> keys, CompletableFuture<Map<String, byte[]>> rows) {}
 
   private static final class Batch {
     final Set<String> keys = new HashSet<>();
@@ -66,14 +75,53 @@ public final class ArchiveReader {
   /** The rows of those keys that the archive {@linkplain #covers covers} and has. */
   Map<String, byte[]> read(Collection<String> keys) {
     List<String> covered = keys.stream().filter(ArchiveReader::covers).toList();
-    if (covered.isEmpty()) {
-      return Map.of();
-    }
-    Map<String, byte[]> rows = run(join(covered));
-    return covered.stream()
+    return covered.isEmpty() ? Map.of() : select(covered, run(join(covered)));
+  }
+
+  private static Map<String, byte[]> select(List<String> keys, Map<String, byte[]> rows) {
+    return keys.stream()
         .filter(rows::containsKey)
         .collect(
             Collectors.toMap(key -> key, key -> requireNonNull(rows.get(key)), (one, same) -> one));
+  }
+
+  /** As {@link #read}, but any number of waiting reads occupy one thread of the executor, on which they also complete. */
+  CompletionStage<Map<String, byte[]>> readLater(Collection<String> keys, Executor executor) {
+    List<String> covered = keys.stream().filter(ArchiveReader::covers).toList();
+    if (covered.isEmpty()) {
+      return CompletableFuture.completedStage(Map.of());
+    }
+    Request request = new Request(covered, new CompletableFuture<>());
+    if (enqueue(request)) {
+      executor.execute(this::serve);
+    }
+    return request.rows();
+  }
+
+  /** Returns whether a task must be started. */
+  private synchronized boolean enqueue(Request request) {
+    List<Request> waiting = requests;
+    requests = waiting == null ? new ArrayList<>() : waiting;
+    requests.add(request);
+    return waiting == null;
+  }
+
+  private synchronized List<Request> takeRequests() {
+    List<Request> waiting = requireNonNull(requests);
+    requests = waiting.isEmpty() ? null : new ArrayList<>();
+    return waiting;
+  }
+
+  private void serve() {
+    for (List<Request> next = takeRequests(); !next.isEmpty(); next = takeRequests()) {
+      try {
+        Map<String, byte[]> rows =
+            read(next.stream().flatMap(request -> request.keys().stream()).toList());
+        next.forEach(request -> request.rows().complete(select(request.keys(), rows)));
+      } catch (RuntimeException | Error failed) {
+        next.forEach(request -> request.rows().completeExceptionally(failed));
+      }
+    }
   }
 
   private synchronized Batch join(List<String> keys) {

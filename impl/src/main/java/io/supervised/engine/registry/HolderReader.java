@@ -8,9 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the {@linkplain Consistency#ACKNOWLEDGED acknowledged} entries and states from which a holder makes decisions, several in one query. It
@@ -27,39 +30,62 @@ public final class HolderReader {
 
   /** The current entries of some keys of one segment, with placeholders for those in the format of a newer version. */
   public Map<String, ChildEntry> current(Collection<String> keys, TombstoneHorizon horizon) {
-    return current(keys, horizon, null);
+    Map<String, ChildEntry> entries = inGrid(keys);
+    if (registry.archive().isPresent()) {
+      List<String> wanted = withStates(keys, key -> !entries.containsKey(key));
+      addRows(entries, keys, registry.rows(wanted), horizon, (key, state) -> {});
+    }
+    return entries;
   }
 
   /**
-   * The same for children that may be about to start.
+   * Reads the current entries of children that may be about to start. May wait for the data grid, but not for the archive.
    *
    * @param stateRows receives, by the key of the child, the state rows that the same query has read from the archive
+   * @param querying runs tasks that block
    */
-  public Map<String, ChildEntry> current(
+  public CompletionStage<Map<String, ChildEntry>> lookUp(
       Collection<String> keys,
       TombstoneHorizon horizon,
-      @Nullable BiConsumer<String, Optional<byte[]>> stateRows) {
+      BiConsumer<String, Optional<byte[]>> stateRows,
+      Executor querying) {
+    Map<String, ChildEntry> entries = inGrid(keys);
+    return registry
+        .archive()
+        .map(archive -> archive
+            .readLater(withStates(keys, key -> true), querying)
+            .thenApply(rows -> addRows(entries, keys, rows, horizon, stateRows)))
+        .orElseGet(() -> CompletableFuture.completedStage(entries));
+  }
+
+  private Map<String, ChildEntry> inGrid(Collection<String> keys) {
     Map<String, ChildEntry> entries = new HashMap<>();
     for (String key : keys) {
       registry.read(key, Consistency.IN_SYNC).ifPresent(entry -> entries.put(key, entry));
     }
-    if (registry.archive().isPresent()) {
-      List<String> wanted = new ArrayList<>(keys);
-      keys.stream()
-          .filter(key -> stateRows != null || !entries.containsKey(key))
-          .map(RegistryKey::stateOf)
-          .forEach(wanted::add);
-      Map<String, byte[]> rows = new HashMap<>(registry.rows(wanted));
-      for (String key : keys) {
-        byte[] state = rows.remove(RegistryKey.stateOf(key));
-        boolean hasEntry = entries.containsKey(key) || rows.containsKey(key);
-        orphans.lookedUp(key, hasEntry || state == null || isRestoring() ? null : state, horizon);
-        if (stateRows != null) {
-          stateRows.accept(key, Optional.ofNullable(state));
-        }
-      }
-      merge(entries, rows, horizon);
+    return entries;
+  }
+
+  private static List<String> withStates(Collection<String> keys, Predicate<String> needsState) {
+    List<String> wanted = new ArrayList<>(keys);
+    keys.stream().filter(needsState).map(RegistryKey::stateOf).forEach(wanted::add);
+    return wanted;
+  }
+
+  private Map<String, ChildEntry> addRows(
+      Map<String, ChildEntry> entries,
+      Collection<String> keys,
+      Map<String, byte[]> found,
+      TombstoneHorizon horizon,
+      BiConsumer<String, Optional<byte[]>> stateRows) {
+    Map<String, byte[]> rows = new HashMap<>(found);
+    for (String key : keys) {
+      byte[] state = rows.remove(RegistryKey.stateOf(key));
+      boolean hasEntry = entries.containsKey(key) || rows.containsKey(key);
+      orphans.lookedUp(key, hasEntry || state == null || isRestoring() ? null : state, horizon);
+      stateRows.accept(key, Optional.ofNullable(state));
     }
+    merge(entries, rows, horizon);
     return entries;
   }
 

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -228,8 +229,8 @@ final class RegistryStorage implements SegmentStorage {
     lookups.clear();
     lookingUp = true;
     Map<String, Optional<byte[]>> stateRows = new HashMap<>();
-    var unused = offload(() -> current(() -> host.reader()
-            .lookUp(number, batch.stream().map(Lookup::name).toList(), stateRows::put)))
+    var unused = offloadStage(
+            () -> lookUpCurrent(batch.stream().map(Lookup::name).toList(), stateRows))
         .whenComplete((found, failure) -> {
           for (Lookup each : batch) {
             Optional<StateUnavailableException> lost = failure == null
@@ -257,6 +258,17 @@ final class RegistryStorage implements SegmentStorage {
         });
   }
 
+  /** Has the checks of {@link #current}. */
+  private CompletionStage<Map<String, ChildEntry>> lookUpCurrent(
+      List<String> names, Map<String, Optional<byte[]>> stateRows) {
+    GridView before = host.registry().view();
+    checkUnchanged(before);
+    return host.reader().lookUp(number, names, stateRows::put).thenApply(found -> {
+      checkUnchanged(before);
+      return found;
+    });
+  }
+
   /** Saves the activation a second query. The row of a child that was running is read again, after the previous holder has been fenced. */
   private void keepStateRow(
       String name, Optional<ChildEntry> entry, Map<String, Optional<byte[]>> stateRows) {
@@ -270,19 +282,22 @@ final class RegistryStorage implements SegmentStorage {
 
   /** Completes on the thread of the segments, also after a failure; is cancelled if the node has stopped. */
   private <T> CompletionStage<T> offload(Supplier<T> read) {
+    return offloadStage(() -> CompletableFuture.completedStage(read.get()));
+  }
+
+  private <T> CompletionStage<T> offloadStage(Supplier<CompletionStage<T>> read) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    host.threads().replying().execute(() -> {
-      try {
-        T value = read.get();
-        if (!host.threads().execute(() -> result.complete(value))) {
-          result.cancel(false);
-        }
-      } catch (RuntimeException | Error failed) {
-        if (!host.threads().execute(() -> result.completeExceptionally(failed))) {
-          result.cancel(false);
-        }
-      }
-    });
+    var unused = CompletableFuture.supplyAsync(read, host.threads().replying())
+        .thenCompose(stage -> stage)
+        .whenComplete((value, failure) -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          Runnable completion = cause == null
+              ? () -> result.complete(value)
+              : () -> result.completeExceptionally(cause);
+          if (!host.threads().execute(completion)) {
+            result.cancel(false);
+          }
+        });
     return result;
   }
 

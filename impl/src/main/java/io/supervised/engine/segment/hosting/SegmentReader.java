@@ -7,6 +7,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -21,10 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Maps names to their segments and registry keys, and reads the registry entries of a segment. Thread-safe. */
 final class SegmentReader {
@@ -122,7 +123,9 @@ final class SegmentReader {
               read.complete() ? required.get() : Stream.empty())
           .filter(child -> !read.entries().containsKey(child))
           .toList();
-      read.entries().putAll(lookUp(segment, missing, null));
+      TombstoneHorizon horizon = horizon(segment);
+      read.entries()
+          .putAll(unpurged(registry.forHolder().current(keys(segment, missing), horizon), horizon));
     }
     return read;
   }
@@ -155,26 +158,29 @@ final class SegmentReader {
     return entries;
   }
 
-  /**
-   * Reads the entries of some names, except for those that were purged. Blocks.
-   *
-   * @param stateRows as for {@link ChildRegistry#current(Collection, TombstoneHorizon, BiConsumer)}
-   */
-  Map<String, ChildEntry> lookUp(
-      int segment,
-      List<String> children,
-      @Nullable BiConsumer<String, Optional<byte[]>> stateRows) {
-    // the horizon first: live entries are rewritten before it advances
+  /** Reads the entries of some names, except for those that were purged, as {@link HolderReader#lookUp} does. */
+  CompletionStage<Map<String, ChildEntry>> lookUp(
+      int segment, List<String> children, BiConsumer<String, Optional<byte[]>> stateRows) {
     TombstoneHorizon horizon = horizon(segment);
-    Map<String, ChildEntry> found = new HashMap<>();
-    registry
+    return registry
         .forHolder()
-        .current(children.stream().map(child -> key(segment, child)).toList(), horizon, stateRows)
-        .forEach((key, entry) -> {
-          if (!horizon.hides(entry)) {
-            found.put(RegistryKey.name(key), entry);
-          }
-        });
+        .lookUp(keys(segment, children), horizon, stateRows, threads.replying())
+        .thenApply(entries -> unpurged(entries, horizon));
+  }
+
+  private List<String> keys(int segment, List<String> children) {
+    return children.stream().map(child -> key(segment, child)).toList();
+  }
+
+  /** The entries by name. The horizon must have been read before them, because live entries are rewritten before it advances. */
+  private static Map<String, ChildEntry> unpurged(
+      Map<String, ChildEntry> entries, TombstoneHorizon horizon) {
+    Map<String, ChildEntry> found = new HashMap<>();
+    entries.forEach((key, entry) -> {
+      if (!horizon.hides(entry)) {
+        found.put(RegistryKey.name(key), entry);
+      }
+    });
     return found;
   }
 
