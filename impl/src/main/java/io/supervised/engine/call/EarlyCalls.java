@@ -2,7 +2,9 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.base.thread.Scheduler;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ final class EarlyCalls {
   private final Map<String, Line> lines = new ConcurrentHashMap<>();
   private final Scheduler scheduler;
 
+  /** The lines that await their first check. Most have ended by then, so they share one timer. */
+  private List<Line> unchecked = new ArrayList<>(); // guarded by this
+
   EarlyCalls(Scheduler scheduler) {
     this.scheduler = scheduler;
   }
@@ -46,7 +51,23 @@ final class EarlyCalls {
         return;
       }
     }
-    created.checkAfter(FIRST_CHECK_MILLIS, 0);
+    if (addUnchecked(created)) {
+      scheduler.after(
+          FIRST_CHECK_MILLIS,
+          () ->
+              takeUnchecked().forEach(line -> line.check(FIRST_CHECK_MILLIS, FIRST_CHECK_MILLIS)));
+    }
+  }
+
+  /** Returns whether it is the first. */
+  private synchronized boolean addUnchecked(Line line) {
+    return unchecked.add(line) && unchecked.size() == 1;
+  }
+
+  private synchronized List<Line> takeUnchecked() {
+    List<Line> due = unchecked;
+    unchecked = new ArrayList<>();
+    return due;
   }
 
   void onStartOutcome(String child) {
@@ -75,13 +96,12 @@ final class EarlyCalls {
     }
 
     /** A start that the holder cannot decide is not reported, so the line also checks with exponential backoff. */
-    void checkAfter(long millis, long waited) {
-      scheduler.after(millis, () -> {
-        release(waited + millis < MAX_HOLD_MILLIS);
-        if (first() != null) {
-          checkAfter(Math.min(2 * millis, MAX_HOLD_MILLIS), waited + millis);
-        }
-      });
+    void check(long lastDelay, long waited) {
+      release(waited < MAX_HOLD_MILLIS);
+      if (first() != null) {
+        long delay = Math.min(2 * lastDelay, MAX_HOLD_MILLIS);
+        scheduler.after(delay, () -> check(delay, waited + delay));
+      }
     }
 
     private synchronized @Nullable Held first() {

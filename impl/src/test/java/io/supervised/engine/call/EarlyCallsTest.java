@@ -46,6 +46,21 @@ class EarlyCallsTest {
   }
 
   @Test
+  void children_that_start_together_share_their_first_check() {
+    early.hold("order", call("order"));
+    early.hold("cart", call("cart"));
+    assertThat(checks).hasSize(1);
+
+    started = true;
+    checks.remove().run();
+    assertThat(released).containsExactly("order", "cart");
+    assertThat(checks).isEmpty();
+
+    early.hold("stock", call("stock"));
+    assertThat(checks).hasSize(1);
+  }
+
+  @Test
   void a_start_during_a_periodic_check_is_not_missed() {
     early.hold("order", mayWait -> {
       boolean wasStarted = started;
