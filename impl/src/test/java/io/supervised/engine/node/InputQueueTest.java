@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
 import io.supervised.engine.core.Epoch;
+import io.supervised.engine.core.GrantId;
 import io.supervised.engine.core.Input.Event;
 import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.Input.Received;
@@ -11,16 +12,22 @@ import io.supervised.engine.core.Input.RetryDue;
 import io.supervised.engine.core.Input.SegmentClosed;
 import io.supervised.engine.core.Input.SegmentOpened;
 import io.supervised.engine.core.Input.Tick;
+import io.supervised.engine.core.Message.Held;
 import io.supervised.engine.core.Message.Refuse;
+import io.supervised.engine.core.Message.Release;
 import io.supervised.engine.core.Message.Renew;
 import io.supervised.engine.core.NodeId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class InputQueueTest {
@@ -85,6 +92,48 @@ class InputQueueTest {
 
     assertThat(List.of(inbox.take(), inbox.take(), inbox.take(), inbox.take()))
         .containsExactly(renewal(2), message(1), other, message(2));
+  }
+
+  @Test
+  void ticks_leave_time_for_segment_events_but_are_not_starved_by_them()
+      throws InterruptedException {
+    for (int segment = 0; segment < 3 * InputQueue.INPUTS_PER_TICK; segment++) {
+      inbox.add(new SegmentClosed(segment, TOKEN, 5));
+    }
+    List<Integer> ticks = new ArrayList<>();
+    for (int turn = 0; ticks.size() < 3; turn++) {
+      inbox.add(new Tick()); // the node is so slow that one arrives during each input
+      if (inbox.take() instanceof Tick) {
+        ticks.add(turn);
+      }
+    }
+
+    int period = InputQueue.INPUTS_PER_TICK + 1;
+    assertThat(ticks).containsExactly(0, period, 2 * period);
+  }
+
+  @Test
+  void reports_about_single_segments_are_combined_and_delay_no_renewal()
+      throws InterruptedException {
+    Received other = new Received(new NodeId(new UUID(0, 8)), held(3).message());
+    List.of(held(1), released(4), held(2), other, released(5), renewal(1)).forEach(inbox::add);
+
+    assertThat(List.of(inbox.take(), inbox.take(), inbox.take(), inbox.take()))
+        .containsExactly(renewal(1), held(1, 2), released(4, 5), other);
+  }
+
+  private static Received held(int... segments) {
+    return new Received(NEIGHBOUR, new Held(Epoch.NONE, grants(segments)));
+  }
+
+  private static Received released(int... segments) {
+    return new Received(NEIGHBOUR, new Release(Epoch.NONE, grants(segments)));
+  }
+
+  private static SortedMap<Integer, GrantId> grants(int... segments) {
+    SortedMap<Integer, GrantId> grants = new TreeMap<>();
+    IntStream.of(segments).forEach(each -> grants.put(each, new GrantId(Epoch.NONE, each)));
+    return grants;
   }
 
   private static Received renewal(long number) {
