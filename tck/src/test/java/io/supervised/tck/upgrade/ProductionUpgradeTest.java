@@ -26,14 +26,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replaces three nodes of the previous release in the production set-up as the manual says, while each of them creates, wakes and deletes entities. The system property
- * {@code upgrades} repeats it, and {@code upgrade.deadline} shortens the deadline of calls, which allows for a busy machine.
+ * Replaces three nodes of the previous release in the production set-up as the manual says, and then restarts the new ones in turn. Meanwhile each node
+ * creates, wakes and deletes entities. The system property {@code upgrades} repeats it, and {@code upgrade.deadline} shortens the deadline of calls,
+ * which allows for a busy machine.
  */
 @Tag("proves:rolling-upgrade")
 @Tag("processes")
 class ProductionUpgradeTest {
 
   private static final int NODES = 3;
+  private static final int RESTARTS = Integer.getInteger("restarts", NODES);
   private static final Duration SOON = Duration.ofMinutes(2);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -63,7 +65,8 @@ class ProductionUpgradeTest {
 
   @ParameterizedTest
   @MethodSource("upgrades")
-  void no_operation_fails_while_the_nodes_are_replaced(int upgrade) throws IOException {
+  void no_operation_fails_while_the_nodes_are_replaced_and_restarted(int upgrade)
+      throws IOException {
     for (int node = 0; node < NODES; node++) {
       running.add(BuildProcess.ofThePreviousBuild(
           "old-" + node, site, BuildProcess.PREVIOUS_LEVEL, options()));
@@ -73,20 +76,30 @@ class ProductionUpgradeTest {
 
     List<BuildProcess> previous = List.copyOf(running);
     for (int node = 0; node < NODES; node++) {
-      running.add(BuildProcess.ofThisBuild("new-" + node, site, FormatGate.CURRENT, options()));
-      load(running.getLast());
+      add("new-" + node);
     }
     previous.forEach(node -> assertThat(node.ask("drain")).isEqualTo("drained"));
     previous.forEach(node -> removeOldest(BuildProcess::kill));
-    removeOldest(BuildProcess::close); // a node of this build
+    for (int node = NODES; node < NODES + RESTARTS; node++) {
+      removeOldest(BuildProcess::close);
+      add("new-" + node);
+    }
+    awaitLives();
 
     running.forEach(this::unload);
     System.out.println("Upgrade " + upgrade + ": " + String.join("; ", reports));
-    assertThat(reports).hasSize(2 * NODES).allMatch(report -> report.startsWith("0 failed"));
-    for (int node = 0; node < NODES; node++) {
+    assertThat(reports)
+        .hasSize(2 * NODES + RESTARTS)
+        .allMatch(report -> report.startsWith("0 failed"));
+    for (int node = 0; node < NODES + RESTARTS; node++) {
       assertThat(Files.readAllLines(logs.resolve("new-" + node + ".log")))
           .noneMatch(line -> line.matches("(ERROR|SEVERE).*"));
     }
+  }
+
+  private void add(String name) throws IOException {
+    running.add(BuildProcess.ofThisBuild(name, site, FormatGate.CURRENT, options()));
+    load(running.getLast());
   }
 
   private String[] options() {
