@@ -26,9 +26,11 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Interceptors of a supervised bean work where its child runs, for calls from anywhere: transactions by JTA, and Fault Tolerance. */
+@Tag("slow")
 class InterceptorsTest {
 
   private static final int PORT = TestPorts.draw();

@@ -13,11 +13,13 @@ import io.supervised.engine.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Beans whose children start when they are called. */
+@Tag("slow")
 class OnDemandBeansTest {
 
   private static final int PORT = TestPorts.draw();

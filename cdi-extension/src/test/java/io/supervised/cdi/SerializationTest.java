@@ -21,9 +21,11 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What stands for children may be kept in a session, and is read where a supervisor is. */
+@Tag("slow")
 class SerializationTest {
 
   private static final int PORT = TestPorts.draw();
