@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Scheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,10 +53,14 @@ final class EarlyCalls {
       }
     }
     if (addUnchecked(created)) {
-      scheduler.after(
-          FIRST_CHECK_MILLIS,
-          () ->
-              takeUnchecked().forEach(line -> line.check(FIRST_CHECK_MILLIS, FIRST_CHECK_MILLIS)));
+      scheduler.after(FIRST_CHECK_MILLIS, () -> Batch.run(this::checkNewLines));
+    }
+  }
+
+  /** Each check is a task of its own, so that a failure strands no other line. */
+  private void checkNewLines() {
+    for (Line line : takeUnchecked()) {
+      Batch.runAtEnd(() -> line.check(FIRST_CHECK_MILLIS, FIRST_CHECK_MILLIS));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -58,6 +59,18 @@ class EarlyCallsTest {
 
     early.hold("stock", call("stock"));
     assertThat(checks).hasSize(1);
+  }
+
+  @Test
+  void a_failed_check_strands_no_other_child() {
+    early.hold("order", mayWait -> {
+      throw new IllegalStateException("made up");
+    });
+    early.hold("cart", call("cart"));
+
+    started = true;
+    assertThatIllegalStateException().isThrownBy(checks.remove()::run);
+    assertThat(released).containsExactly("cart");
   }
 
   @Test
