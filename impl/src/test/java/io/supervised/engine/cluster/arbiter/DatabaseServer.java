@@ -60,6 +60,7 @@ public final class DatabaseServer implements AutoCloseable {
       }
     },
 
+    /** Has its own temporary folder, since a starting server deletes the temporary tables that it finds there. */
     MARIADB("jdbc:mariadb://127.0.0.1:%d/test?user=root&createDatabaseIfNotExist=true") {
       @Override
       List<String> prepare(Path folder) {
@@ -67,6 +68,7 @@ public final class DatabaseServer implements AutoCloseable {
             program("mariadb-install-db"),
             "--no-defaults",
             "--datadir=" + folder,
+            "--tmpdir=" + folder,
             "--auth-root-authentication-method=normal",
             "--skip-test-db");
       }
@@ -77,6 +79,7 @@ public final class DatabaseServer implements AutoCloseable {
             program("mariadbd"),
             "--no-defaults",
             "--datadir=" + folder,
+            "--tmpdir=" + folder,
             "--bind-address=127.0.0.1",
             "--port=" + port,
             "--socket=s");
