@@ -13,6 +13,7 @@ import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.Node;
+import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
@@ -157,6 +158,18 @@ class PartitionedStateTest {
     }
 
     assertRecovers(all.get(5));
+  }
+
+  @Test
+  void a_node_hands_off_its_copies_although_the_coordinator_has_ignored_its_request_to_leave() {
+    ClusterSupervisor a = start("a", single);
+    ClusterSupervisor b = start("b", single);
+    fill(List.of(a, b));
+    NodePartition.ignoreNextLeave(node(a));
+
+    b.close();
+
+    assertRecovers(a);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.registry.ReplicatedMap;
@@ -12,10 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
+import org.infinispan.commands.topology.CacheLeaveCommand;
 import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.InternalCacheEntry;
@@ -23,6 +28,7 @@ import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.distribution.ch.ConsistentHash;
 import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.CacheEntryCreated;
 import org.infinispan.notifications.cachelistener.annotation.CacheEntryModified;
@@ -31,11 +37,18 @@ import org.infinispan.notifications.cachelistener.event.CacheEntryCreatedEvent;
 import org.infinispan.notifications.cachelistener.event.CacheEntryModifiedEvent;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
 import org.infinispan.remoting.transport.Address;
+import org.infinispan.remoting.transport.Transport;
+import org.infinispan.topology.TopologyManagementHelper;
 import org.jspecify.annotations.Nullable;
 
 /** Exposes the local segments of a distributed cache, and reports entries before Infinispan discards them. Public for Infinispan. */
 @Listener
 public final class DistributedCache implements PartitionedCache {
+
+  private static final long LEAVE_TIMEOUT_MILLIS = 1_000;
+
+  /** Tells the coordinator to remove a node without waiting for a rebalance. */
+  private static final long NO_REBALANCE = -1;
 
   private final Cache<String, byte[]> cache;
   private final ReplicatedMap map;
@@ -130,6 +143,24 @@ public final class DistributedCache implements PartitionedCache {
     cache.addListener(new LateWrites());
     retain(topology().getWriteConsistentHash(), segment -> true);
     cache.stop();
+  }
+
+  /** Infinispan sends its own request only once, whatever becomes of it. */
+  @Override
+  public void repeatLeave() throws InterruptedException {
+    GlobalComponentRegistry components = GlobalComponentRegistry.of(cache.getCacheManager());
+    try {
+      new TopologyManagementHelper(components)
+          .executeOnCoordinator(
+              components.getComponent(Transport.class),
+              new CacheLeaveCommand(cache.getName(), self, NO_REBALANCE),
+              LEAVE_TIMEOUT_MILLIS)
+          .toCompletableFuture()
+          .get(LEAVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException | RuntimeException failed) {
+      // The handoff repeats the request, and reports the copies that remain.
+      ClusterLog.LOG.debugf(failed, "the coordinator has not confirmed that %s leaves", self);
+    }
   }
 
   private void retain(ConsistentHash hash, IntPredicate atRisk) {

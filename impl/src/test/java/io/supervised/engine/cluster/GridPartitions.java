@@ -4,9 +4,17 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.assertj.core.util.introspection.FieldSupport;
+import org.infinispan.Cache;
 import org.infinispan.distribution.LocalizedCacheTopology;
+import org.infinispan.factories.GlobalComponentRegistry;
+import org.infinispan.factories.impl.BasicComponentRegistry;
+import org.infinispan.topology.ClusterTopologyManager;
 import org.jgroups.JChannel;
 import org.jgroups.View;
 import org.jgroups.ViewId;
@@ -48,6 +56,27 @@ public final class GridPartitions {
 
   private static void silence(ProtocolStack stack) throws Exception {
     stack.insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
+  }
+
+  /** Lets a coordinator confirm and ignore the next request to leave its cache, as one does that has only just taken over. */
+  public static void ignoreNextLeave(Cluster coordinator) {
+    Cache<?, ?> cache =
+        FieldSupport.EXTRACTION.fieldValue("caches.started", Cache.class, coordinator.grid());
+    GlobalComponentRegistry components = GlobalComponentRegistry.of(cache.getCacheManager());
+    ClusterTopologyManager topologies = components.getClusterTopologyManager();
+    AtomicBoolean ignored = new AtomicBoolean();
+    Object ignoring = Proxy.newProxyInstance(
+        ClusterTopologyManager.class.getClassLoader(),
+        new Class<?>[] {ClusterTopologyManager.class},
+        (proxy, method, arguments) ->
+            method.getName().equals("handleLeave") && ignored.compareAndSet(false, true)
+                ? CompletableFuture.completedFuture(null)
+                : method.invoke(topologies, arguments));
+    components
+        .getComponent(BasicComponentRegistry.class)
+        .replaceComponent(ClusterTopologyManager.class.getName(), ignoring, false);
+    components.rewire();
+    assertThat(components.getClusterTopologyManager()).isSameAs(ignoring);
   }
 
   /** Installs a view without the other members. */

@@ -23,6 +23,11 @@ public final class NodePartition {
     node.parts.connections.network().close();
   }
 
+  /** See {@link GridPartitions#ignoreNextLeave}. */
+  public static void ignoreNextLeave(Node coordinator) {
+    GridPartitions.ignoreNextLeave(coordinator.parts.connections.cluster());
+  }
+
   public void heal() {
     parts.connections.network().silence(false);
     parts.connections.cluster().rejoin(others);

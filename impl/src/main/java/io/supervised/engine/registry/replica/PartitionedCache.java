@@ -22,6 +22,12 @@ public interface PartitionedCache {
   /** Leaves the cache, passing all of its entries to {@link Observer#retain}. The channel stays open. */
   void leave();
 
+  /**
+   * After {@link #leave}, asks the coordinator again to remove this node. A coordinator that is stopping or has only just taken over ignores the
+   * request, and a repeated one has no effect. Blocks for about a second at most.
+   */
+  void repeatLeave() throws InterruptedException;
+
   /** Called on threads of the data grid; must not block. */
   interface Observer {
 

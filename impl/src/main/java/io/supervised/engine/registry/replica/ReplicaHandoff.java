@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 final class ReplicaHandoff {
 
   private static final long POLL_MILLIS = 50;
+  private static final int POLLS_PER_LEAVE_REQUEST = 20;
   private static final int PAGE_BYTES = 512 << 10;
 
   /** After this time the node sends all remaining copies, and no longer waits for redundancy or for silent nodes. */
@@ -52,7 +53,11 @@ final class ReplicaHandoff {
     }
     local.cache().leave();
     remaining.addAll(local.state().retained().keySet());
-    while (!step() && !hasElapsed(context.handoffTimeout())) {
+    for (int polls = 1; !step() && !hasElapsed(context.handoffTimeout()); polls++) {
+      // The successors refuse the copies for as long as the cache lists this node.
+      if (polls % POLLS_PER_LEAVE_REQUEST == 0) {
+        local.cache().repeatLeave();
+      }
       Thread.sleep(POLL_MILLIS);
     }
     if (!remaining.isEmpty() && !candidates.isEmpty()) {
