@@ -80,6 +80,10 @@ final class IsolatedMaven implements AutoCloseable {
         .redirectOutput(log.toFile());
     // For short runs, compiling well takes longer than it saves.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    // If the user exports MAVEN_OPTS, it also holds the collector of .mvn/jvm.config.
+    builder
+        .environment()
+        .computeIfPresent("MAVEN_OPTS", (name, set) -> set.replaceAll("-XX:\\+Use\\w+GC", ""));
     Process maven = builder.start();
     started.add(maven);
     return maven;
