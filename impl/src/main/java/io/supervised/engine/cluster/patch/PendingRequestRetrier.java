@@ -4,14 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.infinispan.Cache;
+import org.infinispan.commands.VisitableCommand;
+import org.infinispan.commands.write.WriteCommand;
+import org.infinispan.commons.IllegalLifecycleStateException;
+import org.infinispan.context.InvocationContext;
 import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.interceptors.AsyncInterceptorChain;
+import org.infinispan.interceptors.BaseAsyncInterceptor;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.remoting.RemoteException;
 import org.infinispan.remoting.transport.impl.Request;
 import org.infinispan.remoting.transport.impl.RequestRepository;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 import org.infinispan.statetransfer.OutdatedTopologyException;
+import org.infinispan.statetransfer.StateTransferInterceptor;
 import org.infinispan.util.concurrent.CommandAckCollector;
 
 /**
@@ -44,9 +52,14 @@ public final class PendingRequestRetrier {
     });
   }
 
-  /** Covers the writes of a distributed cache that still wait for their backups, whose acknowledgement Infinispan can then miss. */
+  /**
+   * Covers the writes of a distributed cache that still wait for their backups, whose acknowledgement Infinispan can then miss, and those that a
+   * stopping backup has refused.
+   */
   public static void retryAfterTopologyChanges(Cache<?, ?> cache) {
     cache.addListener(new PendingRequestRetrier(cache));
+    ComponentRegistry.componentOf(cache, AsyncInterceptorChain.class)
+        .addInterceptorAfter(new RefusalInterceptor(), StateTransferInterceptor.class);
   }
 
   @TopologyChanged
@@ -63,6 +76,22 @@ public final class PendingRequestRetrier {
         acknowledgements.completeExceptionally(
             write, OutdatedTopologyException.RETRY_NEXT_TOPOLOGY, previous);
       }
+    }
+  }
+
+  /** Infinispan retries a write whose primary owner is stopping, but logs an error and fails the write if a backup is. */
+  private static final class RefusalInterceptor extends BaseAsyncInterceptor {
+
+    @Override
+    public Object visitCommand(InvocationContext context, VisitableCommand command) {
+      return command instanceof WriteCommand
+          ? invokeNextAndExceptionally(context, command, (same, write, failure) -> {
+            throw failure instanceof RemoteException
+                    && failure.getCause() instanceof IllegalLifecycleStateException
+                ? OutdatedTopologyException.RETRY_NEXT_TOPOLOGY
+                : failure;
+          })
+          : invokeNext(context, command);
     }
   }
 }
