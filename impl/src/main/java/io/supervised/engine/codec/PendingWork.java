@@ -11,21 +11,10 @@ import java.io.IOException;
  * @param due the time of the next delivery attempt in epoch milliseconds, or {@link #NEVER}
  * @param parked the number of deliveries that wait for an operator
  * @param messages the number of messages in the outbox
- * @param idleSince when a passivated entity was last used, if its expiry is what is due; otherwise {@link #NEVER}. Only a registry entry has
- *     it, from format level 3.
  */
-public record PendingWork(long due, int parked, int messages, long idleSince) {
+public record PendingWork(long due, int parked, int messages) {
   public static final long NEVER = Long.MAX_VALUE;
   public static final PendingWork NONE = new PendingWork(NEVER, 0, 0);
-
-  public PendingWork(long due, int parked, int messages) {
-    this(due, parked, messages, NEVER);
-  }
-
-  /** The only work of a passivated entity that has no deliveries. */
-  public static PendingWork expiry(long due, long idleSince) {
-    return new PendingWork(due, 0, 0, idleSince);
-  }
 
   public static PendingWork of(Snapshot record) {
     byte[] section = LedgerSection.of(record);
@@ -44,14 +33,6 @@ public record PendingWork(long due, int parked, int messages, long idleSince) {
     out.writeLong(due);
     out.writeInt(parked);
     out.writeInt(messages);
-  }
-
-  public boolean isExpiry() {
-    return idleSince != NEVER;
-  }
-
-  public PendingWork withoutExpiry() {
-    return isExpiry() ? NONE : this;
   }
 
   public boolean isNone() {

@@ -153,11 +153,22 @@ public record ChildEntry(
         : PendingWork.NONE;
   }
 
-  /** When a passivated child must be activated for a reminder or a message. */
+  /** Null unless this is a passivated entity that expires. */
+  public @Nullable Expiry expiry() {
+    return desired instanceof DesiredState.Passivated passivated ? passivated.expiry() : null;
+  }
+
+  /** When a passivated child has its next delivery or expires, in epoch milliseconds; otherwise {@link PendingWork#NEVER}. */
+  public long dueMillis() {
+    Expiry expiry = expiry();
+    return expiry == null ? work().due() : expiry.due();
+  }
+
+  /** When a passivated child has its next delivery or expires. */
   public Optional<Instant> due() {
-    return work().due() == PendingWork.NEVER
+    return dueMillis() == PendingWork.NEVER
         ? Optional.empty()
-        : Optional.of(Instant.ofEpochMilli(work().due()));
+        : Optional.of(Instant.ofEpochMilli(dueMillis()));
   }
 
   /** The number of parked deliveries of a passivated child. */

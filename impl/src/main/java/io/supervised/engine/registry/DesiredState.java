@@ -6,6 +6,7 @@ import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The desired state of a name, according to the latest decision. */
 public sealed interface DesiredState {
@@ -51,14 +52,25 @@ public sealed interface DesiredState {
     public boolean isLegacyPassivation() {
       return Passivated.isMarker(operation);
     }
+
+    /** Whether this is the legacy passivation of the child that an operation has started. */
+    public boolean isPassivationOf(UUID startId) {
+      return operation.equals(Passivated.marker(startId));
+    }
   }
 
   /**
    * The child exists but has no instance until it is needed.
    *
    * @param startId the operation that started it, to which its state belongs
+   * @param expiry null unless it is an entity that expires and has no pending work
    */
-  record Passivated(UUID startId, StoredSpec spec, PendingWork work) implements DesiredState {
+  record Passivated(UUID startId, StoredSpec spec, PendingWork work, @Nullable Expiry expiry)
+      implements DesiredState {
+    public Passivated(UUID startId, StoredSpec spec, PendingWork work) {
+      this(startId, spec, work, null);
+    }
+
     public Passivated(UUID startId, StoredSpec spec) {
       this(startId, spec, PendingWork.NONE);
     }

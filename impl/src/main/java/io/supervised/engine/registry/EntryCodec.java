@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,11 +76,12 @@ public final class EntryCodec {
       out.writeBoolean(entry.history().hasState());
       out.writeUuid(passivated.startId());
       passivated.spec().write(out);
-      if (!passivated.work().isNone()) {
+      Expiry expiry = passivated.expiry();
+      if (expiry != null) {
+        new PendingWork(expiry.due(), 0, 0).write(out);
+        out.writeLong(expiry.idleSince());
+      } else if (!passivated.work().isNone()) {
         passivated.work().write(out);
-      }
-      if (passivated.work().isExpiry()) {
-        out.writeLong(passivated.work().idleSince());
       }
     }
     return out.toByteArray();
@@ -276,7 +278,7 @@ public final class EntryCodec {
     if (desired instanceof DesiredState.Ended ended) {
 
       return ended.isLegacyPassivation() && in.remaining() > 0
-          ? new DesiredState.Passivated(in.readUuid(), StoredSpec.read(in), work(in))
+          ? passivated(in)
           : new DesiredState.Ended(ended.operation(), temporary);
     } else if (desired instanceof DesiredState.SavedState kept) {
       Snapshot state = kept.state();
@@ -371,8 +373,14 @@ public final class EntryCodec {
     return new Token(in.readLong(), in.readUTF(), in.readLong(), in.readLong());
   }
 
-  private static PendingWork work(WireInput in) throws IOException {
+  /** An expiry is stored as work that is due at its time, followed by the last use. */
+  private static DesiredState.Passivated passivated(WireInput in) throws IOException {
+    UUID startId = in.readUuid();
+    StoredSpec spec = StoredSpec.read(in);
     PendingWork work = in.remaining() > 0 ? PendingWork.read(in) : PendingWork.NONE;
-    return in.remaining() > 0 ? PendingWork.expiry(work.due(), in.readLong()) : work;
+    return in.remaining() > 0
+        ? new DesiredState.Passivated(
+            startId, spec, PendingWork.NONE, new Expiry(work.due(), in.readLong()))
+        : new DesiredState.Passivated(startId, spec, work);
   }
 }

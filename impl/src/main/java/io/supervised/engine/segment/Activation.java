@@ -300,7 +300,7 @@ final class Activation {
   /** The last snapshot follows the decision to passivate, and may change the time to wake the child. */
   private CompletionStage<WriteOutcome> withDueTime(CompletionStage<WriteOutcome> write) {
     if (!(decision.desired() instanceof DesiredState.Passivated passivated)
-        || passivated.work().withoutExpiry().equals(work)) {
+        || passivated.work().equals(work)) {
       return write;
     }
     decision.passivate(startId, work);

@@ -116,7 +116,8 @@ final class ReplicatedDecision {
         new DesiredState.Passivated(
             startId,
             record.spec(),
-            work.isNone() ? context.node().expiry(name, record.spec(), record.usedUntil()) : work),
+            work,
+            work.isNone() ? context.node().expiry(name, record.spec(), record.usedUntil()) : null),
         null,
         record.history().passivated());
   }

@@ -3,9 +3,9 @@ package io.supervised.engine.segment;
 import io.supervised.ClusterNode;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.segment.group.GroupDependencies;
@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The identity, settings, beans and clock of the node, which all its segments share. No method blocks. */
 public interface SegmentEnvironment {
@@ -61,12 +62,12 @@ public interface SegmentEnvironment {
   }
 
   /**
-   * The expiry of a child that is being passivated without pending deliveries; none unless it is an entity that expires.
+   * The expiry of a child that is being passivated without pending deliveries; null unless it is an entity that expires.
    *
    * @param usedUntil as in its {@link SupervisionHistory}
    */
-  default PendingWork expiry(String child, StoredSpec spec, long usedUntil) {
-    return PendingWork.NONE;
+  default @Nullable Expiry expiry(String child, StoredSpec spec, long usedUntil) {
+    return null;
   }
 
   /** Whether a passivated entity is due for deletion. */

@@ -7,6 +7,7 @@ import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.RecentTerminations;
 import io.supervised.engine.registry.RestoreMarker;
@@ -88,13 +89,14 @@ record SegmentRestore(SegmentSupervisor segment) {
     DesiredState desired = child.desired();
     if (desired instanceof DesiredState.Passivated passivated) {
       // No delivery is due before all are loaded, and the idle time of an entity starts again.
-      PendingWork work = child.work().isNone()
+      Expiry expiry = child.work().isNone()
           ? segment
               .context()
               .node()
               .expiry(child.name(), passivated.spec(), SupervisionHistory.UNTRACKED)
-          : PendingWork.NONE;
-      return new DesiredState.Passivated(passivated.startId(), passivated.spec(), work);
+          : null;
+      return new DesiredState.Passivated(
+          passivated.startId(), passivated.spec(), PendingWork.NONE, expiry);
     } else if (!child.wasActive()) {
       return desired;
     }

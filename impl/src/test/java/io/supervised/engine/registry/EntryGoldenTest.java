@@ -70,15 +70,17 @@ class EntryGoldenTest {
     ChildEntry expiring = entry(new DesiredState.Passivated(
         released.desired().startId(),
         released.storedSpec().orElseThrow(),
-        PendingWork.expiry(12, 5)));
+        PendingWork.NONE,
+        new Expiry(12, 5)));
     byte[] stored = ByteBuffer.allocate(ENTRIES.bytes("passivated").length + 24)
         .put(ENTRIES.bytes("passivated"))
         .put(HexFormat.of().parseHex("000000000000000c00000000000000000000000000000005"))
         .array();
 
     assertThat(EntryCodec.of(expiring)).isEqualTo(stored);
-    assertThat(EntryCodec.read("cart", stored).orElseThrow().work())
-        .isEqualTo(PendingWork.expiry(12, 5));
+    ChildEntry read = EntryCodec.read("cart", stored).orElseThrow();
+    assertThat(read.desired()).isEqualTo(expiring.desired());
+    assertThat(read.dueMillis()).isEqualTo(12);
   }
 
   @Test

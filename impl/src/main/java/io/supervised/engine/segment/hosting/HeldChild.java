@@ -140,7 +140,7 @@ public final class HeldChild {
     return entry.desired() instanceof DesiredState.Ended legacy
         ? readState(entry)
             .map(state -> state.desired().startId())
-            .filter(startId -> DesiredState.Passivated.marker(startId).equals(legacy.operation()))
+            .filter(legacy::isPassivationOf)
         : Optional.of(entry.desired().startId());
   }
 

@@ -4,10 +4,10 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
@@ -51,10 +51,10 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public PendingWork expiry(String child, StoredSpec spec, long usedUntil) {
+  public @Nullable Expiry expiry(String child, StoredSpec spec, long usedUntil) {
     Optional<Duration> limit = bean(spec).flatMap(SupervisedBean::expiry);
     if (limit.isEmpty()) {
-      return PendingWork.NONE;
+      return null;
     }
     ChildHost children = host.children();
     long now = children.timerClock().nanoTime();
@@ -62,22 +62,21 @@ final class HostEnvironment implements SegmentEnvironment {
         children.find(child).map(live -> live.idleSince().orElse(now)).orElse(now);
     long idleSince =
         Math.min(usedUntil, expiryClock() - TimeUnit.NANOSECONDS.toMillis(now - lastUse));
-    long due = idleSince + limit.get().toMillis();
-    return PendingWork.expiry(due, idleSince);
+    return new Expiry(idleSince + limit.get().toMillis(), idleSince);
   }
 
   /** An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node without the bean cannot decide. */
   @Override
   public boolean hasExpired(ChildEntry passivated) {
-    PendingWork work = passivated.work();
-    return work.isExpiry()
-        && work.due() <= expiryClock()
+    Expiry expiry = passivated.expiry();
+    return expiry != null
+        && expiry.due() <= expiryClock()
         && passivated
             .storedSpec()
             .flatMap(this::bean)
-            .filter(bean -> !hasTickBefore(work.due(), bean, passivated))
+            .filter(bean -> !hasTickBefore(expiry.due(), bean, passivated))
             .flatMap(SupervisedBean::expiry)
-            .filter(limit -> expiryClock() - work.idleSince() >= limit.toMillis())
+            .filter(limit -> expiryClock() - expiry.idleSince() >= limit.toMillis())
             .isPresent();
   }
 

@@ -44,7 +44,7 @@ public record LegacyPassivation(
                   Consistency.ACKNOWLEDGED)
               .flatMap(ChildEntry::savedState)
               .filter(kept -> entry.desired() instanceof DesiredState.Ended ended
-                  && ended.operation().equals(DesiredState.Passivated.marker(kept.startId())));
+                  && ended.isPassivationOf(kept.startId()));
         });
   }
 

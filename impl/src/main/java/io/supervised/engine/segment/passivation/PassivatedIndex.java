@@ -164,12 +164,12 @@ final class PassivatedIndex implements PassivationListener {
       if (ArchiveReader.covers(key)) {
         entries.putIfAbsent(key, row);
       }
-      return !row.history().ticks().isEmpty() || row.parked() > 0 || row.work().due() <= 0;
+      return !row.history().ticks().isEmpty() || row.parked() > 0 || row.dueMillis() <= 0;
     });
     long first = from.time().isAfter(Instant.EPOCH) ? from.time().toEpochMilli() : 1;
     List<Long> added = new ArrayList<>();
     archive.forEachDue(segment.number, first, (key, row) -> {
-      long time = row.work().due();
+      long time = row.dueMillis();
       if (added.size() > DueTimes.CAPACITY && time > added.get(added.size() - 1)) {
         return false;
       }

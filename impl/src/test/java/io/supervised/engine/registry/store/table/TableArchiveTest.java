@@ -400,7 +400,7 @@ class TableArchiveTest {
   private static List<Long> dueTimes(EntryArchive archive, long from, long until) {
     List<Long> times = new ArrayList<>();
     archive.forEachDue(SEGMENT, from, (key, entry) -> {
-      long due = EntryCodec.read(key, entry).orElseThrow().work().due();
+      long due = EntryCodec.read(key, entry).orElseThrow().dueMillis();
       times.add(due);
       return due < until;
     });

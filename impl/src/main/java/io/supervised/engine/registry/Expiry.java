@@ -1,0 +1,9 @@
+package io.supervised.engine.registry;
+
+/**
+ * The expiry of a passivated entity, in epoch milliseconds. Stored from format level 3.
+ *
+ * @param due when the entity is deleted
+ * @param idleSince its last use, so that a release with a longer limit can retain it
+ */
+public record Expiry(long due, long idleSince) {}
