@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
+
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.NewestEntrySegment;
 import io.supervised.engine.registry.replica.DirectWrites;
@@ -11,7 +13,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -96,7 +97,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
   @Override
   public byte @Nullable [] get(String key) {
     CacheEntry<?, ?> entry = container.peek(partitioner.getSegment(key), key);
-    return entry == null ? null : (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
+    return entry == null ? null : bytesOf(entry.getValue());
   }
 
   @Override
@@ -123,7 +124,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
         key,
         (same, present, factory) -> present == null
                 || Arrays.equals(
-                    (byte[]) ByteArrayWrapper.INSTANCE.unwrap(present.getValue()), expected)
+                    bytesOf(present.getValue()), expected)
             ? null
             : present);
     journals.ifPresentOrElse(store -> store.remove(key, expected).thenRun(done), done);

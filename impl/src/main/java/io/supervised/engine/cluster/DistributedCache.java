@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.cluster.log.ClusterLog;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
 import org.infinispan.commands.topology.CacheLeaveCommand;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.InternalCacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -175,7 +175,7 @@ public final class DistributedCache implements PartitionedCache {
 
   private static void put(InternalCacheEntry<Object, Object> entry, Map<String, byte[]> entries) {
     entries.put(
-        (String) entry.getKey(), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue()));
+        (String) entry.getKey(), bytesOf(entry.getValue()));
   }
 
   private LocalizedCacheTopology topology() {

@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
+
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.registry.spill.Spiller;
 import io.supervised.engine.registry.store.Store;
@@ -10,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.infinispan.Cache;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.container.DataContainer;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.factories.ComponentRegistry;
@@ -88,7 +89,7 @@ public final class WriteThroughStore
     }
 
     return target
-        .write(String.valueOf(entry.getKey()), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(value))
+        .write(String.valueOf(entry.getKey()), bytesOf(value))
         .thenRunAsync(() -> {}, next); // frees the store's thread for other writes
   }
 
@@ -103,7 +104,7 @@ public final class WriteThroughStore
         ? CompletableFuture.completedStage(null)
         : target
             .remove(
-                String.valueOf(key), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(removed.getValue()))
+                String.valueOf(key), bytesOf(removed.getValue()))
             .thenApplyAsync(done -> true, next);
   }
 

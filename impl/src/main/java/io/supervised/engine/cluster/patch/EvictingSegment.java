@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
+
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.spill.SpillMap;
@@ -16,7 +18,6 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Predicate;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.commons.util.IteratorMapper;
 import org.infinispan.container.entries.ImmortalCacheEntry;
@@ -85,7 +86,7 @@ public final class EvictingSegment extends AbstractMap<Object, InternalCacheEntr
   @Override
   public void putNoReturn(Object key, InternalCacheEntry<Object, Object> entry) {
     String name = (String) key;
-    byte[] next = (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
+    byte[] next = bytesOf(entry.getValue());
     synchronized (entries) {
       byte[] present = RegistryKey.isInternal(name) ? null : entries.get(name);
       if (present == null || !EntryCodec.isNewer(present, next)) {

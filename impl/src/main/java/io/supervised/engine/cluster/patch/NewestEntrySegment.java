@@ -56,10 +56,11 @@ public final class NewestEntrySegment extends PeekableTouchableContainerMap<Obje
             key,
             entry,
             (present, next) ->
-                isOfChild(key) && EntryCodec.isNewer(frame(present), frame(next)) ? present : next);
+                isOfChild(key) && EntryCodec.isNewer(bytesOf(present.getValue()), bytesOf(next.getValue())) ? present : next);
   }
 
-  private static byte[] frame(InternalCacheEntry<Object, Object> entry) {
-    return (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
+  /** Unwraps a value as Infinispan holds it in its container and commands. */
+  public static byte[] bytesOf(Object value) {
+    return (byte[]) ByteArrayWrapper.INSTANCE.unwrap(value);
   }
 }

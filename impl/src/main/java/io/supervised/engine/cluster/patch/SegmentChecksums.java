@@ -1,12 +1,12 @@
 package io.supervised.engine.cluster.patch;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.infinispan.Cache;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.hash.MurmurHash3;
 import org.infinispan.commons.marshall.Marshaller;
 import org.infinispan.commons.util.IntSet;
@@ -67,7 +67,7 @@ public final class SegmentChecksums extends SegmentHashTracker {
       container.forEach(IntSets.immutableSet(segment), entry -> {
         int bucket = SegmentHasher.computeBucket(entry.getKey(), buckets, keys);
         sums[bucket] += hash(
-            (String) entry.getKey(), (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue()));
+            (String) entry.getKey(), bytesOf(entry.getValue()));
         counts[bucket]++;
       });
       for (int bucket = 0; bucket < buckets; bucket++) {

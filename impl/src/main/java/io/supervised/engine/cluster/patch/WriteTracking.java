@@ -1,9 +1,10 @@
 package io.supervised.engine.cluster.patch;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
+
 import io.supervised.engine.registry.EntryCodec;
 import org.infinispan.Cache;
 import org.infinispan.commands.write.PutKeyValueCommand;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.context.Flag;
 import org.infinispan.context.InvocationContext;
@@ -81,13 +82,13 @@ public final class WriteTracking extends DDAsyncInterceptor {
         || !topology.isSegmentWriteOwner(write.getSegment())) {
       return;
     }
-    byte[] merged = (byte[]) ByteArrayWrapper.INSTANCE.unwrap(write.getValue());
+    byte[] merged = bytesOf(write.getValue());
     container.compute(
         write.getSegment(),
         write.getKey(),
         (key, present, entries) -> present == null
                 || EntryCodec.isNewer(
-                    merged, (byte[]) ByteArrayWrapper.INSTANCE.unwrap(present.getValue()))
+                    merged, bytesOf(present.getValue()))
             ? entries.create(key, write.getValue(), write.getMetadata())
             : present);
   }
