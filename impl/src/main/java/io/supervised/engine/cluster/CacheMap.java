@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
+
 import io.supervised.NotExecutedException;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
@@ -28,7 +30,6 @@ import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
 import org.infinispan.CacheStream;
 import org.infinispan.commons.CacheException;
-import org.infinispan.commons.dataconversion.ByteArrayWrapper;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -236,7 +237,7 @@ public final class CacheMap implements ImportTarget {
   @Override
   public byte @Nullable [] getLocal(String key) {
     CacheEntry<?, ?> entry = container.peek(key);
-    return entry == null ? null : (byte[]) ByteArrayWrapper.INSTANCE.unwrap(entry.getValue());
+    return entry == null ? null : bytesOf(entry.getValue());
   }
 
   @Override
@@ -271,20 +272,6 @@ public final class CacheMap implements ImportTarget {
     return listing == null
         ? ImportTarget.super.list(segment, withEvicted)
         : SegmentListing.fromBytes(listing);
-  }
-
-  @Override
-  public long listAll(boolean withEvicted, BiConsumer<String, byte[]> action) {
-    if (!evicts()) {
-      return ImportTarget.super.listAll(withEvicted, action);
-    }
-    long omitted = 0;
-    for (int segment : segments().toArray()) {
-      SegmentListing listing = list(segment, withEvicted);
-      listing.entries().forEach(action);
-      omitted += listing.omitted();
-    }
-    return omitted;
   }
 
   @Override
@@ -332,8 +319,7 @@ public final class CacheMap implements ImportTarget {
     } else {
       container.forEach(
           IntSets.immutableSet(segment),
-          entry -> action.accept((String) entry.getKey(), (byte[])
-              ByteArrayWrapper.INSTANCE.unwrap(entry.getValue())));
+          entry -> action.accept((String) entry.getKey(), bytesOf(entry.getValue())));
     }
     checkRunning();
   }

@@ -16,4 +16,12 @@ public record GridView(long topology, Set<UUID> members) {
   public GridView {
     members = Set.copyOf(members);
   }
+
+  /**
+   * Whether a read or write that began in this view may be confirmed in a later one. Only then has no state transfer or merge begun meanwhile,
+   * which could have missed the write or replaced the copy that was read.
+   */
+  public boolean hasLastedUntil(GridView after) {
+    return equals(after);
+  }
 }

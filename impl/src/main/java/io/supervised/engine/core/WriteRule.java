@@ -44,7 +44,7 @@ public final class WriteRule {
   }
 
   private static boolean hasReachedAll(State state, GridView before, GridView after) {
-    if (!before.equals(after)) {
+    if (!before.hasLastedUntil(after)) {
       return false;
     }
     for (Member member : state.members()) {

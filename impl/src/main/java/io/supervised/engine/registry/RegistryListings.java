@@ -48,12 +48,22 @@ public final class RegistryListings {
 
   private long listAll(boolean withEvicted, BiConsumer<String, ChildEntry> action) {
     ReplicatedMap replicated = registry.map();
-    return replicated == null
-        ? 0
-        : replicated.listAll(
-            withEvicted,
-            (key, frame) ->
-                EntryCodec.read(key, frame).ifPresent(entry -> action.accept(key, entry)));
+    BiConsumer<String, byte[]> decoding = (key, frame) -> {
+      if (!RegistryKey.isState(key)) {
+        EntryCodec.read(key, frame).ifPresent(entry -> action.accept(key, entry));
+      }
+    };
+    long omitted = 0;
+    if (replicated != null && replicated.evicts()) { // a listing spares loading the states
+      for (int segment = 0; segment < replicated.segmentCount(); segment++) {
+        SegmentListing listing = replicated.list(segment, withEvicted);
+        listing.entries().forEach(decoding);
+        omitted += listing.omitted();
+      }
+    } else if (replicated != null) {
+      replicated.forEach(decoding);
+    }
+    return omitted;
   }
 
   /**
@@ -130,7 +140,7 @@ public final class RegistryListings {
     return states;
   }
 
-  /** Runs one of the counts of the archive; empty without an indexed registry.archive(). */
+  /** Runs one of the counts of the archive; empty without an indexed archive. */
   public <T> Optional<T> countIndexed(Function<EntryArchive, T> count) {
     return registry.archive().flatMap(reader -> reader.count(count));
   }

@@ -63,7 +63,7 @@ public interface ReplicatedMap {
   /** Reads one segment. */
   void forEachIn(int segment, BiConsumer<String, byte[]> action);
 
-  /** The number of segments. Needed only with an {@link #archive}. */
+  /** The number of segments. Needed only if the map has an {@link #archive} or {@link #evicts}. */
   default int segmentCount() {
     throw new UnsupportedOperationException();
   }
@@ -77,16 +77,6 @@ public interface ReplicatedMap {
       }
     });
     return new SegmentListing(entries, 0);
-  }
-
-  /** Visits the entries of all segments that are not states, and returns how many evicted ones it has omitted. */
-  default long listAll(boolean withEvicted, BiConsumer<String, byte[]> action) {
-    forEach((key, entry) -> {
-      if (!RegistryKey.isState(key)) {
-        action.accept(key, entry);
-      }
-    });
-    return 0;
   }
 
   /** Whether this node evicts passivated children from the heap. All reads still find them, unless they ask otherwise. */

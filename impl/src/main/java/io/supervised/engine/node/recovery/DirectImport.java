@@ -77,6 +77,6 @@ final class DirectImport {
 
   /** A view without members is that of a merge. */
   static boolean isStable(ImportTarget map, GridView view) {
-    return !view.members().isEmpty() && !map.isTransferring() && map.view().equals(view);
+    return !view.members().isEmpty() && !map.isTransferring() && view.hasLastedUntil(map.view());
   }
 }

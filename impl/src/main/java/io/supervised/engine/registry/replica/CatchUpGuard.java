@@ -90,7 +90,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
         if (!view.equals(GridView.NONE)
             && (now.incarnation().equals(current) || confirm(now, view))) {
           T result = read.get();
-          if (view.equals(readable.get())) {
+          if (view.hasLastedUntil(readable.get())) {
             return result;
           }
         } else if (now.hasQuorum()) {

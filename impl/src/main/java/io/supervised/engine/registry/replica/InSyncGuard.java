@@ -46,7 +46,7 @@ final class InSyncGuard implements ReplicaGuard {
         GridView view = local.view();
         if (serves(segment, view)) {
           T result = read.get();
-          if (view.equals(local.view())) {
+          if (view.hasLastedUntil(local.view())) {
             return result;
           }
         } else if (local.isLeaving() || context.state().get().hasLostQuorum()) {

@@ -77,7 +77,7 @@ final class ReplicaCoordinator {
     if (round == null || !round.view().equals(view) || !current.equals(epoch)) {
       StoreReload store = new StoreReload(context, new SegmentRepair(context, local));
       round = new ReplicaRound(
-          new RemoteReplicas(context, channel, store, node -> local.view().equals(view)),
+          new RemoteReplicas(context, channel, store, node -> view.hasLastedUntil(local.view())),
           view,
           local.cache().owners());
       epoch = current;

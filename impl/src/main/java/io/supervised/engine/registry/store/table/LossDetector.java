@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class LossDetector {
 
   private static final String LOST = "lost:";
-  private static final int ATTEMPTS = 20;
   private static final long HISTORY_NANOS = Duration.ofHours(1).toNanos();
 
   private final EntryTable table;
@@ -256,16 +255,16 @@ final class LossDetector {
 
   private void write(Connection connection, Update update) throws SQLException {
     RowStatements statements = RowStatements.own(EntryTable.BOOKKEEPING, connection);
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    ReservedRowUpdate.repeat("floor", () -> {
       String stored = read(connection, List.of()).floor();
       String next = update.of(stored);
       if (next.equals(stored)) {
-        return;
+        return Optional.of(next);
       }
       var unused = statements.replace( // the next reading shows the outcome
           row(floorId, floorKey, next), stored);
-    }
-    throw new SQLException("the floor row changed during each of " + ATTEMPTS + " attempts");
+      return Optional.empty();
+    });
   }
 
   /** Present until an operator has accepted the loss. */

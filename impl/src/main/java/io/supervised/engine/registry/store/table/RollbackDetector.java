@@ -30,7 +30,6 @@ import java.util.function.UnaryOperator;
 final class RollbackDetector {
 
   private static final int MAX_UNVERIFIED = 100_000;
-  private static final int ATTEMPTS = 20;
 
   /** A writer stamps the timeline within about a second of a commit, and the other nodes see that within another. */
   private static final Duration STAMP_DELAY = Duration.ofSeconds(3);
@@ -164,7 +163,7 @@ final class RollbackDetector {
 
   private Stamp stamp(Connection connection, UnaryOperator<Timeline> stamping) throws SQLException {
     RowStatements statements = RowStatements.own(EntryTable.BOOKKEEPING, connection);
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    return ReservedRowUpdate.repeat("timeline", () -> {
       Timeline present = read(connection);
       Timeline next = stamping.apply(present);
       String key = key(table);
@@ -172,13 +171,11 @@ final class RollbackDetector {
           EntryTable.BOOKKEEPING.id(key),
           next.last().toString(),
           EntryChange.write(key, next.encode()));
-      if (statements.replace(
+      boolean stamped = statements.replace(
               row, present.stamps().isEmpty() ? null : present.last().toString())
-          && seen.compareAndSet(present, next)) {
-        return next.last();
-      }
-    }
-    throw new SQLException("the timeline row changed during each of " + ATTEMPTS + " attempts");
+          && seen.compareAndSet(present, next);
+      return stamped ? Optional.of(next.last()) : Optional.empty();
+    });
   }
 
   /**
