@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 final class ReplicaHandoff {
 
   private static final long POLL_MILLIS = 50;
-  private static final int POLLS_PER_LEAVE_REQUEST = 20;
+  private static final long LEAVE_REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
   private static final int PAGE_BYTES = 512 << 10;
 
   /** After this time the node sends all remaining copies, and no longer waits for redundancy or for silent nodes. */
@@ -53,10 +53,12 @@ final class ReplicaHandoff {
     }
     local.cache().leave();
     remaining.addAll(local.state().retained().keySet());
-    for (int polls = 1; !step() && !hasElapsed(context.handoffTimeout()); polls++) {
+    long requested = System.nanoTime();
+    while (!step() && !hasElapsed(context.handoffTimeout())) {
       // The successors refuse the copies for as long as the cache lists this node.
-      if (polls % POLLS_PER_LEAVE_REQUEST == 0) {
+      if (System.nanoTime() - requested >= LEAVE_REPEAT_NANOS) {
         local.cache().repeatLeave();
+        requested = System.nanoTime();
       }
       Thread.sleep(POLL_MILLIS);
     }
