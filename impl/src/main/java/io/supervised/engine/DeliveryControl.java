@@ -14,11 +14,6 @@ public final class DeliveryControl {
 
   private DeliveryControl() {}
 
-  /** Replaces only the clock of deliveries. */
-  public static void useClock(ClusterSupervisor supervisor, InstantSource clock) {
-    useClocks(supervisor, clock, InstantSource.system());
-  }
-
   /** Must be called before the node starts, so that no child sees another clock. */
   public static void useClocks(
       ClusterSupervisor supervisor, InstantSource deliveries, InstantSource timers) {

@@ -36,6 +36,7 @@ import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -350,7 +351,7 @@ final class ReleasedBank implements AutoCloseable {
             bean("archive", Archive.class, self -> new Archive(), true)),
         SupervisorListener.NONE,
         getClass().getClassLoader());
-    DeliveryControl.useClock(node, () -> now);
+    DeliveryControl.useClocks(node, () -> now, InstantSource.system());
     node.start();
     return node;
   }

@@ -38,12 +38,11 @@ public final class AdminRoutes {
     routes.get("/health/{probe}", PUBLIC, request -> probe(request.required("probe"), health));
   }
 
-  /** Returns a table to which the caller may add further routes. */
-  public static AdminRouteTable of(AdminContext node) {
-    return of(node, child -> Map.of());
-  }
-
-  /** The same, with a function whose record or map adds members to the explanation of a child. */
+  /**
+   * Returns a table to which the caller may add further routes.
+   *
+   * @param details gives a record or map that adds members to the explanation of a child
+   */
   public static AdminRouteTable of(AdminContext node, Function<String, ?> details) {
     AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, page("page.html", "text/html"));

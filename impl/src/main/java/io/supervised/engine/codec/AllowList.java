@@ -1,7 +1,6 @@
 package io.supervised.engine.codec;
 
 import io.supervised.SupervisedException;
-import java.io.ObjectInputFilter;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.HashSet;
@@ -127,14 +126,6 @@ public final class AllowList {
   /** Whether exactly this class may be instantiated; for an array, whether its element type may. */
   public boolean allows(Class<?> type) {
     return decisions.get(type);
-  }
-
-  /**
-   * Returns a filter for one stream of the given size. It restricts classes, nesting depth, and array lengths to what
-   * the stream can hold. References need no limit, because there cannot be more of them than bytes.
-   */
-  public ObjectInputFilter filter(int bytes) {
-    return new StreamFilter(this, bytes);
   }
 
   /** Whether a signature names an implementation of the type, or a pattern covers the type's own package. */

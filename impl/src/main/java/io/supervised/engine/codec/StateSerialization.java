@@ -104,11 +104,6 @@ public record StateSerialization(Codec codec) {
     return CollectionViews.isView(object);
   }
 
-  /** Whether all members can read what a format level adds. */
-  public boolean allowsLevel(int level) {
-    return codec.formats().allows(level);
-  }
-
   /** A class and its superclasses, without {@code Object} and {@code Record}. */
   public static List<Class<?>> hierarchy(Class<?> type) {
     return Stream.<Class<?>>iterate(

@@ -463,13 +463,9 @@ public final class State {
    * Marks a new node that has stored data from a previous run of the cluster. A bootstrap with this node must take that data into
    * account, and must not reuse an earlier round, regardless of the clocks.
    *
-   * @param round the last round that this node knows
+   * @param stored the last round that this node knows; a running cluster admits it in any later one
+   * @param margin the number of further rounds that a new cluster skips
    */
-  public State withStoredRound(long round) {
-    return withStoredRound(round, 0);
-  }
-
-  /** The same, and a new cluster skips a margin of further rounds. A running cluster admits this node in any round after the stored one. */
   public State withStoredRound(long stored, long margin) {
     long round = stored + margin;
     Epoch next = new Epoch(round + 1, NodeId.LOWEST);

@@ -38,7 +38,7 @@ public class AdminEndpointTest {
               Set::of,
               List.of(),
               () -> new FormatReport(1, Map.of()),
-              Optional::empty)),
+              Optional::empty), child -> Map.of()),
           EndpointOpener.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);
       return opened.map(AdminEndpoint::url);

@@ -133,7 +133,7 @@ class AllowListTest {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       new ObjectOutputStream(bytes).writeObject(value);
       ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()));
-      in.setObjectInputFilter(list.filter(bytes.size()));
+      in.setObjectInputFilter(new StreamFilter(list, bytes.size()));
       return in.readObject();
     }
   }

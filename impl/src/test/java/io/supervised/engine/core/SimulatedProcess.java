@@ -158,7 +158,7 @@ final class SimulatedProcess {
 
   /** Marks the node as having stored data up to that round. */
   void setStoredRound(long round) {
-    state = state.withStoredRound(round);
+    state = state.withStoredRound(round, 0);
   }
 
   /** The state at the current time. */

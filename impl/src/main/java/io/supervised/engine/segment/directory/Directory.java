@@ -182,11 +182,6 @@ public final class Directory {
     return state.get().hasQuorum();
   }
 
-  /** Unlike a negated {@link #hasQuorum}, this tolerates the short gaps of a failover. */
-  public boolean hasLostQuorum() {
-    return state.get().hasLostQuorum();
-  }
-
   public boolean isMine(String name) {
     return nodeFor(name).filter(localNode()::equals).isPresent();
   }
