@@ -322,7 +322,7 @@ public final class BackupCheck {
       }
     }
 
-    /** Release d8b219a did not record the bean of a passivated child. */
+    /** The level 1 release did not record the bean of a passivated child. */
     private String bestFit(Snapshot state) {
       TreeMap<Double, String> byFit = new TreeMap<>(Map.of(0.0, "unknown"));
       beans.forEach((name, rules) -> byFit.putIfAbsent(rules.matchScore(state, codec), name));

@@ -108,7 +108,7 @@ public record ClusterOptions(
     return registry(distributed, replicas.copies());
   }
 
-  /** Members compare this text, and release d8b219a knows only the default number of copies. */
+  /** Members compare this text, and the level 1 release knows only the default number of copies. */
   static String registry(boolean distributed, int copies) {
     if (distributed && copies != ReplicaOptions.DEFAULT.copies()) {
       return "distributed with supervised.replicas=" + copies;

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  */
 final class SurvivorQuorum {
 
-  /** A label, because release d8b219a relays labels unchanged. */
+  /** A label, because the level 1 release relays labels unchanged. */
   private static final String LABEL = "supervised.process:survivor";
 
   private SurvivorQuorum() {}

@@ -75,7 +75,7 @@ public sealed interface DesiredState {
       this(startId, spec, PendingWork.NONE);
     }
 
-    /** Release d8b219a stores and requests a passivation as an {@link Ended} with this operation. */
+    /** The level 1 release stores and requests a passivation as an {@link Ended} with this operation. */
     public static UUID marker(UUID startId) {
       return UUID.nameUUIDFromBytes((startId + " sleeps").getBytes(UTF_8));
     }

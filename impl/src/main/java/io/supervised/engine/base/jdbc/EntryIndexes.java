@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The indexes of {@link Tables#ENTRY} and their columns, which the tables of release 95a146de lack. The connections must be in auto-commit mode. */
+/** The indexes of {@link Tables#ENTRY} and their columns, which the tables of the level 2 release lack. The connections must be in auto-commit mode. */
 public final class EntryIndexes {
 
   static final List<String> COLUMNS = List.of(

@@ -39,7 +39,7 @@ public sealed interface Route {
    * @param context the call context of the sender, such as its trace and user, and the name of the type
    */
   record ToChild(String child, long type, List<String> context) implements Route {
-    /** The name of the last entry of the context. Release 95a146de neither writes nor uses it. */
+    /** The name of the last entry of the context. The level 2 release neither writes nor uses it. */
     private static final String TYPE = "\0type";
 
     public static ToChild of(String child, Class<?> type, List<String> context) {

@@ -84,7 +84,7 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
           in -> new Copy(in.readBoolean(), VIEW.read(in))),
       CONTROL);
 
-  /** The payload is ignored. A node of release 95a146de replies with a failure. */
+  /** The payload is ignored. A node of the level 2 release replies with a failure. */
   static final ReplicaRequest<Boolean, ImportTurns.Status> IMPORT =
       new ReplicaRequest<>(10, FLAG, ImportTurns.Status.CODEC, Duration.ofSeconds(1));
 
@@ -92,7 +92,7 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
   static final ReplicaRequest<ImportTurns.EntryBatch, Boolean> IMPORTED =
       new ReplicaRequest<>(11, ImportTurns.EntryBatch.CODEC, FLAG, PAGE);
 
-  /** The payload is whether to include the checksums. A node of release 95a146de replies with a failure. */
+  /** The payload is whether to include the checksums. A node of the level 2 release replies with a failure. */
   static final ReplicaRequest<Boolean, StoreComparison.Offer> STORED =
       new ReplicaRequest<>(12, FLAG, StoreComparison.Offer.CODEC, PAGE);
 }

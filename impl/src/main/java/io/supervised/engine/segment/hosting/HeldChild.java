@@ -91,7 +91,7 @@ public final class HeldChild {
     }
   }
 
-  /** Empty for a child that release d8b219a has passivated, or that a bean of another node declares. */
+  /** Empty for a child that the level 1 release has passivated, or that a bean of another node declares. */
   private static Optional<StoredSpec> spec(SegmentHost host, String child, ChildEntry entry) {
     return entry.storedSpec().or(() -> host.reader().declared(child).map(DeclaredChild::spec));
   }

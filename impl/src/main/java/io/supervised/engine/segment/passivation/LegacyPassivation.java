@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reconstructs the identity of a child that release d8b219a has passivated. That release recorded neither bean nor specification, so the bean
+ * Reconstructs the identity of a child that the level 1 release has passivated. That release recorded neither bean nor specification, so the bean
  * is the one that fits the stored state best. May block.
  *
  * @param candidates the on-demand beans that allow a name

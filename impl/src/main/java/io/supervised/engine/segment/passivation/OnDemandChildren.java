@@ -160,7 +160,7 @@ public final class OnDemandChildren {
     return legacy;
   }
 
-  /** The beans that a passivated child may have; several only if release d8b219a has passivated it. */
+  /** The beans that a passivated child may have; several only if the level 1 release has passivated it. */
   Stream<SupervisedBean> beansOf(String child, ChildEntry entry) {
     return entry.isLegacyPassivation()
         ? candidates(child)

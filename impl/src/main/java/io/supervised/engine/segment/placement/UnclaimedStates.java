@@ -88,7 +88,7 @@ public final class UnclaimedStates {
     }
   }
 
-  /** The bean of a child that is active or passivated; empty if release d8b219a has not recorded it. */
+  /** The bean of a child that is active or passivated; empty if the level 1 release has not recorded it. */
   public static Optional<String> beanOf(ChildEntry entry) {
     return entry
         .storedSpec()

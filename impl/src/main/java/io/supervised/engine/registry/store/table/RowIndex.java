@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the indexed columns of a row from its entry. The values are stored format.
  *
- * <p>Release 95a146de writes rows without these columns. The row of a child therefore repeats the newness for which they were derived, so that
+ * <p>The level 2 release writes rows without these columns. The row of a child therefore repeats the newness for which they were derived, so that
  * {@link #STALE} finds it.
  */
 final class RowIndex {

@@ -145,7 +145,7 @@ final class TableArchive implements EntryArchive {
         return Set.of();
       }
       List<String> ids = rows.stream().map(Row::id).toList();
-      if (isIndexed()) { // a departed node of release 95a146de may have written them late
+      if (isIndexed()) { // a departed node of the level 2 release may have written them late
         migration.reindex(connection, ids);
       }
       Map<String, String> stored = table.newness(connection, rows);
