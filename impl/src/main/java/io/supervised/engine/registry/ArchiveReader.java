@@ -85,7 +85,7 @@ public final class ArchiveReader {
             Collectors.toMap(key -> key, key -> requireNonNull(rows.get(key)), (one, same) -> one));
   }
 
-  /** As {@link #read}, but any number of waiting reads occupy one thread of the executor, on which they also complete. */
+  /** As {@link #read}, but any number of waiting reads occupy one thread of the executor, on which they also complete. They fail if it rejects the task. */
   CompletionStage<Map<String, byte[]>> readLater(Collection<String> keys, Executor executor) {
     List<String> covered = keys.stream().filter(ArchiveReader::covers).toList();
     if (covered.isEmpty()) {
@@ -93,7 +93,11 @@ public final class ArchiveReader {
     }
     Request request = new Request(covered, new CompletableFuture<>());
     if (enqueue(request)) {
-      executor.execute(this::serve);
+      try {
+        executor.execute(this::serve);
+      } catch (RuntimeException | Error rejected) { // an Error if no thread can be created
+        abandonRequests().forEach(each -> each.rows().completeExceptionally(rejected));
+      }
     }
     return request.rows();
   }
@@ -109,6 +113,13 @@ public final class ArchiveReader {
   private synchronized List<Request> takeRequests() {
     List<Request> waiting = requireNonNull(requests);
     requests = waiting.isEmpty() ? null : new ArrayList<>();
+    return waiting;
+  }
+
+  /** Lets the next read start a task. */
+  private synchronized List<Request> abandonRequests() {
+    List<Request> waiting = requireNonNull(requests);
+    requests = null;
     return waiting;
   }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class ArchiveReaderTest {
@@ -81,6 +82,25 @@ class ArchiveReaderTest {
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withCauseInstanceOf(StateUnavailableException.class);
+    assertHasKeys(next, "order/1");
+  }
+
+  @Test
+  void a_rejected_task_fails_the_waiting_reads_and_no_later_one() {
+    List<CompletionStage<Map<String, byte[]>>> waiting = new ArrayList<>();
+    waiting.add(reader.readLater(List.of("order/1"), task -> {
+      waiting.add(readLater("order/2"));
+      throw new RejectedExecutionException("saturated");
+    }));
+    var next = readLater("order/1");
+    tasks.remove().run();
+
+    assertThat(waiting)
+        .hasSize(2)
+        .allSatisfy(read -> assertThat(read)
+            .failsWithin(Duration.ZERO)
+            .withThrowableThat()
+            .withCauseInstanceOf(RejectedExecutionException.class));
     assertHasKeys(next, "order/1");
   }
 }
