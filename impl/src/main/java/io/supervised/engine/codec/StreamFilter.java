@@ -4,7 +4,7 @@ import java.io.ObjectInputFilter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Restricts the classes, the depth and the array allocations of one stream. Not thread-safe. */
+/** Restricts the classes, the depth and the array allocations of one stream. References need no limit, because each takes a byte. Not thread-safe. */
 final class StreamFilter implements ObjectInputFilter {
   /* Arrays are allocated before their elements are read, so a stream must not claim more elements than it can have bytes for.
    * That holds for all its arrays together: nested ones could otherwise each claim the whole. A hash table is announced as

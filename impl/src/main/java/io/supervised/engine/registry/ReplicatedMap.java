@@ -84,14 +84,9 @@ public interface ReplicatedMap {
     return false;
   }
 
-  /** Reads this node's own copy. */
-  default byte @Nullable [] getLocal(String key) {
-    return get(key);
-  }
-
   /** False if this node has a replica that lacks the key. Asks no other node. */
   default boolean mayContain(String key) {
-    return getLocal(key) != null;
+    return get(key) != null;
   }
 
   /** Copies this node's entries without loading evicted ones, by segment if it evicts. The copies outlast the data grid, until the store closes. */

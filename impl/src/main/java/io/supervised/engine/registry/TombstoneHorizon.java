@@ -3,6 +3,7 @@ package io.supervised.engine.registry;
 import io.supervised.engine.codec.Snapshot;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -40,19 +41,17 @@ public record TombstoneHorizon(Version until, Version passivatedUntil) {
   }
 
   /**
-   * The encoded horizon that hides a stored entry of a name, if this node owns the name and has purged it.
+   * The encoded horizon that hides a stored entry of a name that this node's replica lacks.
    *
+   * @param local reads this node's own copy of a key
    * @param hash gives the segment of a name
    */
   public static Optional<byte[]> hiding(
-      String key, byte[] stored, ReplicatedMap map, ToIntFunction<String> hash) {
-    if (RegistryKey.isState(key) || map.mayContain(key)) {
-      return Optional.empty();
-    }
+      String key, byte[] stored, Function<String, Optional<byte[]>> local, ToIntFunction<String> hash) {
     int segment = RegistryKey.segment(key).orElseGet(() -> hash.applyAsInt(key));
     for (String name : List.of(NAME, RESIDENT_NAME)) {
       String horizonKey = stateKey(name, segment, hash);
-      byte[] frame = map.getLocal(horizonKey);
+      byte[] frame = local.apply(horizonKey).orElse(null);
       if (frame != null
           && EntryCodec.read(horizonKey, frame)
               .map(entry -> name.equals(NAME) ? of(entry) : NONE.and(of(entry)))

@@ -153,7 +153,9 @@ public record StoreRecovery(
 
     @Override
     public Optional<byte[]> purgedBy(String key, byte[] stored) {
-      return TombstoneHorizon.hiding(key, stored, map, segmentOf);
+      return RegistryKey.isState(key) || map.mayContain(key)
+          ? Optional.empty()
+          : TombstoneHorizon.hiding(key, stored, horizon -> Optional.ofNullable(peek(horizon)), segmentOf);
     }
 
     /** Only a shared store takes one, and it has no replica journal. */

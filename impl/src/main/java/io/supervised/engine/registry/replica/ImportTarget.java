@@ -7,9 +7,15 @@ import io.supervised.engine.registry.spill.SpillMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The registry's map as a starting node uses it to import the entries of its store. Thread-safe. */
 public interface ImportTarget extends ReplicatedMap {
+
+  /** Reads this node's own copy. */
+  default byte @Nullable [] getLocal(String key) {
+    return get(key);
+  }
 
   /** Whether {@link #writeBatch} writes anything. */
   default boolean writesBatches() {
