@@ -122,11 +122,10 @@ public final class ContainerReplica implements DirectWrites.Replica {
     container.compute(
         partitioner.getSegment(key),
         key,
-        (same, present, factory) -> present == null
-                || Arrays.equals(
-                    bytesOf(present.getValue()), expected)
-            ? null
-            : present);
+        (same, present, factory) ->
+            present == null || Arrays.equals(bytesOf(present.getValue()), expected)
+                ? null
+                : present);
     journals.ifPresentOrElse(store -> store.remove(key, expected).thenRun(done), done);
   }
 }

@@ -174,8 +174,7 @@ public final class DistributedCache implements PartitionedCache {
   }
 
   private static void put(InternalCacheEntry<Object, Object> entry, Map<String, byte[]> entries) {
-    entries.put(
-        (String) entry.getKey(), bytesOf(entry.getValue()));
+    entries.put((String) entry.getKey(), bytesOf(entry.getValue()));
   }
 
   private LocalizedCacheTopology topology() {

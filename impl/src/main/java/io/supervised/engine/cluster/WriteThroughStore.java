@@ -103,8 +103,7 @@ public final class WriteThroughStore
     return target == null || next == null || removed == null
         ? CompletableFuture.completedStage(null)
         : target
-            .remove(
-                String.valueOf(key), bytesOf(removed.getValue()))
+            .remove(String.valueOf(key), bytesOf(removed.getValue()))
             .thenApplyAsync(done -> true, next);
   }
 

@@ -71,7 +71,8 @@ public record NodeDeliveryProbe(Node node) {
         ledgers.put(key, ByteBuffer.wrap(ledger));
       }
       // The entry of a passivated child includes the backoff after a failed start.
-      long time = entry.isPassivated() ? entry.dueMillis() : PendingWork.of(record).due();
+      long time =
+          entry.isPassivated() ? entry.dueMillis() : PendingWork.of(record).due();
       nextDue.accumulate(time);
       if (time <= now) {
         due.add(RegistryKey.name(key));

@@ -65,8 +65,11 @@ public sealed interface DesiredState {
    * @param startId the operation that started it, to which its state belongs
    * @param expiry null unless it is an entity that expires and has no pending work
    */
-  record Passivated(UUID startId, StoredSpec spec, PendingWork work, @Nullable Expiry expiry)
-      implements DesiredState {
+  record Passivated(
+      UUID startId,
+      StoredSpec spec,
+      PendingWork work,
+      @Nullable Expiry expiry) implements DesiredState {
     public Passivated(UUID startId, StoredSpec spec, PendingWork work) {
       this(startId, spec, work, null);
     }

@@ -47,7 +47,10 @@ public record TombstoneHorizon(Version until, Version passivatedUntil) {
    * @param hash gives the segment of a name
    */
   public static Optional<byte[]> hiding(
-      String key, byte[] stored, Function<String, Optional<byte[]>> local, ToIntFunction<String> hash) {
+      String key,
+      byte[] stored,
+      Function<String, Optional<byte[]>> local,
+      ToIntFunction<String> hash) {
     int segment = RegistryKey.segment(key).orElseGet(() -> hash.applyAsInt(key));
     for (String name : List.of(NAME, RESIDENT_NAME)) {
       String horizonKey = stateKey(name, segment, hash);

@@ -25,20 +25,22 @@ public class AdminEndpointTest {
       Optional<AdminEndpoint> opened = AdminEndpoint.open(
           new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.empty(), false),
           Optional.empty(),
-          AdminRoutes.of(new AdminContext(
-              "endpoint-test",
-              null,
-              null,
-              (children, busiest) -> Map.of(),
-              Map::of,
-              new RecentEvents(Clock.systemUTC()),
-              () -> NodeHealth.ABSENT,
-              List.of(),
-              wait -> ProblemList.EMPTY,
-              Set::of,
-              List.of(),
-              () -> new FormatReport(1, Map.of()),
-              Optional::empty), child -> Map.of()),
+          AdminRoutes.of(
+              new AdminContext(
+                  "endpoint-test",
+                  null,
+                  null,
+                  (children, busiest) -> Map.of(),
+                  Map::of,
+                  new RecentEvents(Clock.systemUTC()),
+                  () -> NodeHealth.ABSENT,
+                  List.of(),
+                  wait -> ProblemList.EMPTY,
+                  Set::of,
+                  List.of(),
+                  () -> new FormatReport(1, Map.of()),
+                  Optional::empty),
+              child -> Map.of()),
           EndpointOpener.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);
       return opened.map(AdminEndpoint::url);

@@ -55,8 +55,10 @@ public final class NewestEntrySegment extends PeekableTouchableContainerMap<Obje
         .merge(
             key,
             entry,
-            (present, next) ->
-                isOfChild(key) && EntryCodec.isNewer(bytesOf(present.getValue()), bytesOf(next.getValue())) ? present : next);
+            (present, next) -> isOfChild(key)
+                    && EntryCodec.isNewer(bytesOf(present.getValue()), bytesOf(next.getValue()))
+                ? present
+                : next);
   }
 
   /** Unwraps a value as Infinispan holds it in its container and commands. */

@@ -66,8 +66,7 @@ public final class SegmentChecksums extends SegmentHashTracker {
       int[] counts = new int[buckets];
       container.forEach(IntSets.immutableSet(segment), entry -> {
         int bucket = SegmentHasher.computeBucket(entry.getKey(), buckets, keys);
-        sums[bucket] += hash(
-            (String) entry.getKey(), bytesOf(entry.getValue()));
+        sums[bucket] += hash((String) entry.getKey(), bytesOf(entry.getValue()));
         counts[bucket]++;
       });
       for (int bucket = 0; bucket < buckets; bucket++) {

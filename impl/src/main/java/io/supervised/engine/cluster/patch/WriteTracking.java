@@ -86,10 +86,9 @@ public final class WriteTracking extends DDAsyncInterceptor {
     container.compute(
         write.getSegment(),
         write.getKey(),
-        (key, present, entries) -> present == null
-                || EntryCodec.isNewer(
-                    merged, bytesOf(present.getValue()))
-            ? entries.create(key, write.getValue(), write.getMetadata())
-            : present);
+        (key, present, entries) ->
+            present == null || EntryCodec.isNewer(merged, bytesOf(present.getValue()))
+                ? entries.create(key, write.getValue(), write.getMetadata())
+                : present);
   }
 }

@@ -155,7 +155,8 @@ public record StoreRecovery(
     public Optional<byte[]> purgedBy(String key, byte[] stored) {
       return RegistryKey.isState(key) || map.mayContain(key)
           ? Optional.empty()
-          : TombstoneHorizon.hiding(key, stored, horizon -> Optional.ofNullable(peek(horizon)), segmentOf);
+          : TombstoneHorizon.hiding(
+              key, stored, horizon -> Optional.ofNullable(peek(horizon)), segmentOf);
     }
 
     /** Only a shared store takes one, and it has no replica journal. */

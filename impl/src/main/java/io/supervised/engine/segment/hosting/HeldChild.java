@@ -138,9 +138,7 @@ public final class HeldChild {
   /** The operation that started the child, to which its state belongs; empty if a legacy passivation has lost its state. */
   public Optional<UUID> startId(ChildEntry entry) {
     return entry.desired() instanceof DesiredState.Ended legacy
-        ? readState(entry)
-            .map(state -> state.desired().startId())
-            .filter(legacy::isPassivationOf)
+        ? readState(entry).map(state -> state.desired().startId()).filter(legacy::isPassivationOf)
         : Optional.of(entry.desired().startId());
   }
 

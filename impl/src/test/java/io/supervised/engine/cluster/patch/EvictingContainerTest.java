@@ -68,7 +68,10 @@ class EvictingContainerTest {
   private void assertEvictedEverywhere(List<String> keys, byte[] expected) {
     for (TestGrid grid : grids) {
       CacheMap map = TestGrid.map(grid.cache());
-      assertThat(IntStream.range(0, map.segmentCount()).mapToLong(segment -> map.list(segment, false).omitted()).sum()).isEqualTo(keys.size());
+      assertThat(IntStream.range(0, map.segmentCount())
+              .mapToLong(segment -> map.list(segment, false).omitted())
+              .sum())
+          .isEqualTo(keys.size());
       keys.forEach(key -> assertThat(map.getLocal(key)).as(key).isEqualTo(expected));
     }
   }

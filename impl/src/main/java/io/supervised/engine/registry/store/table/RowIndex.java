@@ -70,8 +70,7 @@ final class RowIndex {
     }
     boolean passivated = entry.isPassivated();
     boolean placed = RegistryKey.segment(key).isPresent();
-    long due =
-        entry.history().ticks().isEmpty() && entry.parked() == 0 ? entry.dueMillis() : 0;
+    long due = entry.history().ticks().isEmpty() && entry.parked() == 0 ? entry.dueMillis() : 0;
     return Arrays.asList(
         passivated ? PASSIVATED : RESIDENT,
         segment,
