@@ -47,7 +47,7 @@ record ScopedEntities<T>(
 
   @Override
   public Child<T> child(String id) {
-    return supervisor.child(type, name(id));
+    return slot.child(type, scope, scope.full(name(id)), deadline);
   }
 
   @Override

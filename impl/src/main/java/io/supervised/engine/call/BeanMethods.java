@@ -11,17 +11,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Caches the methods and types of this node's beans. Thread-safe. */
-final class BeanMethods {
+/**
+ * The methods and types of a bean, by the keys with which calls name them.
+ *
+ * @param methods by {@link MethodTable#key(Method)}
+ * @param types by {@link MethodTable#key(Class)}
+ */
+record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Long> types) {
 
   /** The method key of a reliable message. The key of its handler would change with the name of the message class. */
   static final long MESSAGE = 0;
-
-  private final Map<Class<?>, Bean> beans = new ConcurrentHashMap<>();
 
   /**
    * A method of a bean.
@@ -30,66 +32,49 @@ final class BeanMethods {
    */
   record Target(Method method, boolean concurrent) {}
 
-  private record Bean(Map<Long, Target> methods, Set<Long> types) {
-
-    static Bean of(Class<?> type) {
-      Map<Long, Target> methods = new HashMap<>();
-      MethodTable.of(type)
-          .all()
-          .forEach(
-              (key, method) -> methods.put(key, new Target(method, isConcurrent(type, method))));
-      return new Bean(
-          methods,
-          Declarations.typesOf(type).stream()
-              .map(MethodTable::key)
-              .collect(Collectors.toUnmodifiableSet()));
-    }
-
-    private static boolean isConcurrent(Class<?> type, Method method) {
-      return Declarations.of(type, method).onMethodOrType(Concurrent.class).isPresent();
-    }
+  static BeanMethods of(Class<?> bean) {
+    Map<Long, Target> methods = new HashMap<>();
+    MethodTable.of(bean)
+        .all()
+        .forEach((key, method) -> methods.put(key, new Target(method, isConcurrent(bean, method))));
+    return new BeanMethods(
+        bean,
+        methods,
+        Declarations.typesOf(bean).stream()
+            .map(MethodTable::key)
+            .collect(Collectors.toUnmodifiableSet()));
   }
 
-  /**
-   * Finds a method of a bean; null if the bean lacks it or is not of the type through which it is called.
-   *
-   * @param type by {@link MethodTable#key(Class)}
-   * @param method by {@link MethodTable#key(Method)}
-   */
+  private static boolean isConcurrent(Class<?> bean, Method method) {
+    return Declarations.of(bean, method).onMethodOrType(Concurrent.class).isPresent();
+  }
+
+  /** Null if the bean lacks the method or is not of the type through which it is called. */
   @Nullable
-  Target find(Class<?> bean, long type, long method) {
-    Bean cached = of(bean);
-    return cached.types().contains(type) ? cached.methods().get(method) : null;
+  Target find(long type, long method) {
+    return types.contains(type) ? methods.get(method) : null;
   }
 
   /** Whether {@link #find} succeeds, or the call is a reliable message for a type of the bean, which may have moved. */
-  boolean accepts(Class<?> bean, long type, long method, List<String> context) {
+  boolean accepts(long type, long method, List<String> context) {
     return method == MESSAGE
-        ? of(bean).types().contains(type) || Route.ToChild.hasMovedType(bean, context)
-        : find(bean, type, method) != null;
+        ? types.contains(type) || Route.ToChild.hasMovedType(bean, context)
+        : find(type, method) != null;
   }
 
   /** Whether a call may start an absent child of a bean. A reliable message may if any handler could create the child. */
-  boolean mayStart(Class<?> bean, long type, long method, List<String> context) {
-    if (!CallRouter.mayCreate(context) || !accepts(bean, type, method, context)) {
+  boolean mayStart(long type, long method, List<String> context) {
+    if (!CallRouter.mayCreate(context) || !accepts(type, method, context)) {
       return false;
     } else if (!CreatingMethods.existIn(bean)) {
       return true;
     }
-    Target target = find(bean, type, method);
+    Target target = find(type, method);
     return target != null
         ? CreatingMethods.mayCreate(bean, target.method())
-        : of(bean).methods().values().stream()
+        : methods.values().stream()
             .map(Target::method)
             .anyMatch(each -> CreatingMethods.mayCreate(bean, each)
                 && Declarations.of(bean, each).onMethod(Receive.class).isPresent());
-  }
-
-  private Bean of(Class<?> bean) {
-    Bean cached = beans.get(bean); // takes no lock
-    if (cached == null) {
-      cached = beans.computeIfAbsent(bean, Bean::of);
-    }
-    return cached;
   }
 }

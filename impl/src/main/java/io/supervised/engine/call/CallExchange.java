@@ -20,6 +20,7 @@ import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
 import io.supervised.engine.call.IncomingCalls.Arrival;
+import io.supervised.engine.call.PeerSessions.Session;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.NodeId;
@@ -46,7 +47,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   private final ChildLocations cluster;
   private final Codec codec;
-  private final BeanMethods methods;
+
   private final CallOutcomes outcomes;
   private final PeerSessions sessions;
   private final IncomingCalls incoming;
@@ -86,9 +87,9 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     this.sessions =
         new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
     this.leaveNotice = new LeaveNotice(cluster, sessions);
-    this.methods = new BeanMethods();
+
     LocalCallContext local =
-        new LocalCallContext(children, methods, chains, codec, clock, options.propagation());
+        new LocalCallContext(children, chains, codec, clock, options.propagation());
     this.incoming = new IncomingCalls(cluster, local, scheduler);
     this.outgoing = new OutgoingCalls(
         cluster,
@@ -109,9 +110,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     this.router = new CallRouter(
         cluster,
         local,
-        new CallPlans(beans),
+        List.copyOf(beans),
         options.deadline(),
         outcomes,
+        incoming,
         outgoing,
         deadlocks,
         watches,
@@ -144,10 +146,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
    */
   public void sendHistory(
       NodeId to, boolean complete, boolean replyRequested, List<String> events) {
-    PeerSession session = sessions.sessionTo(to);
-    if (session != null) {
-      sessions.send(session, new Past(complete, replyRequested, events));
-    }
+    sessions.send(to, new Past(complete, replyRequested, events));
   }
 
   public CallRouter router() {
@@ -220,22 +219,22 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       }
       return;
     }
-    PeerSession session = sessions.onFrame(from, envelope);
+    Session session = sessions.onFrame(from, envelope);
     if (session != null) {
       dispatch(session, envelope);
     }
   }
 
-  private void dispatch(PeerSession session, Envelope envelope) {
+  private void dispatch(Session session, Envelope envelope) {
     CallFrame frame = envelope.frame();
     NodeId from = envelope.from();
     if (frame instanceof Request request) {
       dispatch(session, request);
     } else if (frame instanceof UnknownRequest request) {
-      new RemoteReply(sessions, session, codec, request.id())
+      new RemoteReply(session, codec, request.id())
           .refused(RefusalReason.UNKNOWN_KIND, Integer.toString(request.kind()));
     } else if (frame instanceof Returned returned) {
-      outgoing.answered(returned.id(), call -> outcomes.returned(call.child(), returned.result()));
+      outgoing.answered(returned.id(), call -> call.returned(returned.result()));
     } else if (frame instanceof Threw threw) {
       outgoing.answered(threw.id(), call -> outcomes.threw(call.child(), threw.thrown(), from));
     } else if (frame instanceof Unsendable unsendable) {
@@ -249,7 +248,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       outgoing.abandoned(abandoned.id());
     } else if (frame instanceof Leaving) {
       outgoing.onNodeLeft(from);
-      sessions.send(session, new LeavingNoted());
+      session.send(new LeavingNoted());
     } else if (frame instanceof LeavingNoted) {
       leaveNotice.onAcknowledged(from);
     } else if (frame instanceof Probe probe) {
@@ -268,8 +267,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     }
   }
 
-  private void dispatch(PeerSession session, Request request) {
-    RemoteReply reply = new RemoteReply(sessions, session, codec, request.id());
+  private void dispatch(Session session, Request request) {
+    RemoteReply reply = new RemoteReply(session, codec, request.id());
     if (!session.self().equals(cluster.self())) {
       reply.refused(RefusalReason.NOT_HERE, ""); // addressed to an earlier incarnation
       return;
@@ -294,12 +293,14 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     boolean absent = refused.reason() == RefusalReason.NO_SUCH_CHILD;
     if (refused.reason().isTemporary() || (absent && startsOnDemand(refused))) {
       if (refused.reason() == RefusalReason.ELSEWHERE) {
-        outgoing.recordLocation(refused.id(), refused.detail());
+        outgoing
+            .childOf(refused.id())
+            .ifPresent(child -> cluster.recordLocation(child, refused.detail()));
       }
       outgoing.refused(by, refused.id(), refused.detail());
     } else {
       if (absent) {
-        outgoing.forgetLocation(refused.id());
+        outgoing.childOf(refused.id()).ifPresent(cluster::forgetLocation);
       }
       outgoing.answered(
           refused.id(), call -> outcomes.refused(call, by, refused.reason(), refused.detail()));
@@ -313,16 +314,18 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private boolean startsOnDemand(Refused refused) {
     PendingCall call = outgoing.find(refused.id());
     return call != null
-        && !IncomingCall.FROM_MAILBOX.equals(refused.detail())
+        && !IncomingCalls.FROM_MAILBOX.equals(refused.detail())
         && CallRouter.mayCreate(call.context())
         && cluster.startsOnDemand(
             call.child(),
-            bean -> methods.mayStart(bean, call.plan().type(), call.plan().key(), call.context()));
+            bean -> incoming
+                .methodsOf(bean)
+                .mayStart(call.plan().type(), call.plan().key(), call.context()));
   }
 
-  private void onBeacon(PeerSession session, Beacon beacon) {
+  private void onBeacon(Session session, Beacon beacon) {
     if (beacon.replyRequested()) {
-      sessions.send(session, new Beacon(false));
+      session.send(new Beacon(false));
     } else {
       outgoing.retry(); // calls may be waiting for the peer's clock reading
     }
@@ -336,8 +339,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   }
 
   /** Sends a reply to a caller on another node. */
-  private record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, CallId id)
-      implements ReplyTo {
+  private record RemoteReply(Session session, Codec codec, CallId id) implements ReplyTo {
 
     @Override
     public void returned(@Nullable Object value) {
@@ -370,7 +372,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
     /** Drops a reply that cannot be sent, as if it were lost in transit. */
     private void send(CallFrame frame) {
-      if (!sessions.send(session, frame)) {
+      if (!session.send(frame)) {
         CallLog.LOG.debugf("answer to %s not sent", session.peer());
       }
     }
@@ -391,13 +393,13 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
     /** Sends the notice. The future completes when every other member has acknowledged it or is gone. */
     CompletableFuture<Void> begin() {
-      List<PeerSession> others = cluster.members().stream()
+      List<Session> others = cluster.members().stream()
           .filter(member -> !member.equals(cluster.self()))
           .map(sessions::sessionTo)
           .filter(Objects::nonNull)
           .toList();
       others.forEach(other -> unacknowledged.add(other.peer()));
-      others.forEach(other -> sessions.send(other, new Leaving()));
+      others.forEach(other -> other.send(new Leaving()));
       completeIfAcknowledged();
       return acknowledged;
     }

@@ -8,13 +8,12 @@ import io.supervised.engine.core.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the outcomes of calls: the results and exceptions that callers receive. */
+/** Creates the outcomes of calls that fail or stay on this node: the results and exceptions that callers receive. */
 final class CallOutcomes {
 
-  private static final String RESULT = "result";
+  static final String RESULT = "result";
 
   private final Codec codec;
   private final ChildLocations cluster;
@@ -52,31 +51,27 @@ final class CallOutcomes {
     return threw(child, Bytes.of(codec.encodeThrown(thrown)), cluster.self());
   }
 
-  Outcome returned(String child, Bytes result) {
-    return () -> decodeOrExplain(
-        child, () -> codec.decode(result.array(), result.offset(), result.length(), RESULT)[0]);
-  }
-
   Outcome threw(String child, Bytes thrown, NodeId by) {
     return () -> {
-      throw decodeOrExplain(
-          child,
-          () -> codec.decodeThrown(
-              thrown.array(), thrown.offset(), thrown.length(), cluster.nameOf(by)));
+      Throwable decoded;
+      try {
+        decoded = codec.decodeThrown(
+            thrown.array(), thrown.offset(), thrown.length(), cluster.nameOf(by));
+      } catch (SerializationException unreadable) {
+        throw unreadable(child, unreadable);
+      }
+      throw decoded;
     };
   }
 
-  private static <T extends @Nullable Object> T decodeOrExplain(String child, Supplier<T> decoder) {
-    try {
-      return decoder.get();
-    } catch (SerializationException unreadable) {
-      SerializationException reported = new SerializationException(
-          CallLog.LOG.unreadableOutcome(child, String.valueOf(unreadable.getMessage())),
-          unreadable.typeName(),
-          unreadable.path());
-      reported.initCause(unreadable.getCause());
-      throw reported;
-    }
+  /** Explains that the method has run, although its outcome cannot be decoded. */
+  static SerializationException unreadable(String child, SerializationException cause) {
+    SerializationException reported = new SerializationException(
+        CallLog.LOG.unreadableOutcome(child, String.valueOf(cause.getMessage())),
+        cause.typeName(),
+        cause.path());
+    reported.initCause(cause.getCause());
+    return reported;
   }
 
   Outcome unsendable(String child, String reason, String type, String path) {

@@ -7,8 +7,10 @@ import io.supervised.Receive;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.codec.Codec;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,27 @@ record CallPlan(
         declared.onMethod(Receive.class).isPresent(),
         declared.onMethodOrType(ByReference.class).isPresent(),
         KeyParameters.indexIn(declared));
+  }
+
+  /** Returns the only bean of a type, or else the type itself: a caller does not know which of several beans its child has. */
+  static Class<?> beanOf(List<Class<?>> beans, Class<?> type) {
+    List<Class<?>> candidates = beans.contains(type)
+        ? List.of(type)
+        : beans.stream().filter(type::isAssignableFrom).toList();
+    return candidates.size() == 1 ? candidates.get(0) : type;
+  }
+
+  /** The arguments as a child on this node receives them: copies, unless the method takes them by reference. */
+  @Nullable
+  Object[] localArguments(Codec codec, @Nullable Object[] values) {
+    if (!byReference) {
+      return codec.isolateAll(values, PendingCall.ARGUMENT);
+    }
+    @Nullable Object[] shared = new Object[values.length];
+    for (int at = 0; at < values.length; at++) {
+      shared[at] = codec.share(values[at]);
+    }
+    return shared;
   }
 
   private static Duration parsed(Deadline given, Class<?> type, Method method) {

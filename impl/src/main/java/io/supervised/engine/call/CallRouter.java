@@ -1,7 +1,10 @@
 package io.supervised.engine.call;
 
 import io.supervised.NoSuchChildException;
+import io.supervised.ReadOnly;
 import io.supervised.engine.base.stub.AsyncTypes;
+import io.supervised.engine.base.stub.BeanAnnotations;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.RecordedQuery;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
@@ -13,8 +16,11 @@ import io.supervised.engine.core.NodeId;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -38,31 +44,41 @@ public final class CallRouter {
   private final LocalCallContext local;
   private final Duration deadline;
   private final CallOutcomes outcomes;
+  private final IncomingCalls incoming;
   private final OutgoingCalls outgoing;
   private final DeadlockDetector deadlocks;
   private final Watches watches;
   private final Executor callbacks;
-  private final CallPlans plans;
+  private final List<Class<?>> beans;
+  private final Map<Called, CallPlan> plans;
+  private final Set<CallPlan> calledWithoutKey;
   private final CallerCounts counts;
   private final @Nullable CallIdentity key;
   private final boolean existingOnly;
   private final long waitedNanos;
 
+  /** A method, and the type through which it is called. */
+  private record Called(Class<?> type, Method method) {}
+
   CallRouter(
       ChildLocations cluster,
       LocalCallContext local,
-      CallPlans plans,
+      List<Class<?>> beans,
       Duration deadline,
       CallOutcomes outcomes,
+      IncomingCalls incoming,
       OutgoingCalls outgoing,
       DeadlockDetector deadlocks,
       Watches watches,
       Executor callbacks) {
     this.cluster = cluster;
     this.local = local;
-    this.plans = plans;
+    this.beans = beans;
+    this.plans = new ConcurrentHashMap<>();
+    this.calledWithoutKey = ConcurrentHashMap.newKeySet();
     this.deadline = deadline;
     this.outcomes = outcomes;
+    this.incoming = incoming;
     this.outgoing = outgoing;
     this.deadlocks = deadlocks;
     this.watches = watches;
@@ -77,9 +93,12 @@ public final class CallRouter {
       CallRouter base, @Nullable CallIdentity key, boolean existingOnly, long waitedNanos) {
     this.cluster = base.cluster;
     this.local = base.local;
+    this.beans = base.beans;
     this.plans = base.plans;
+    this.calledWithoutKey = base.calledWithoutKey;
     this.deadline = base.deadline;
     this.outcomes = base.outcomes;
+    this.incoming = base.incoming;
     this.outgoing = base.outgoing;
     this.deadlocks = base.deadlocks;
     this.watches = base.watches;
@@ -103,7 +122,18 @@ public final class CallRouter {
   /** The deadline that a method declares, for a caller without a router. */
   public static Optional<Duration> declaredDeadline(
       List<Class<?>> beans, Class<?> type, Method method) {
-    return Optional.ofNullable(new CallPlans(beans).of(type, method).deadline());
+    return Optional.ofNullable(
+        CallPlan.of(type, CallPlan.beanOf(beans, type), method).deadline());
+  }
+
+  /** The plan of a method that is called through the given type; its annotations are read once. */
+  CallPlan plan(Class<?> type, Method method) {
+    Called called = new Called(type, method);
+    CallPlan known = plans.get(called); // takes no lock
+    return known != null
+        ? known
+        : plans.computeIfAbsent(
+            called, first -> CallPlan.of(type, CallPlan.beanOf(beans, type), method));
   }
 
   /** The part of a call's context that the propagation has captured. */
@@ -123,10 +153,21 @@ public final class CallRouter {
     }
     Object given = arguments[plan.keyParameter()];
     if (given == null) {
-      plans.warnOfNullKey(plan);
+      warnOfNullKey(plan);
       return null;
     }
     return CallIdentity.Keyed.of(given.toString());
+  }
+
+  /** Warns once for each method, since an application may pass null on purpose. */
+  private void warnOfNullKey(CallPlan plan) {
+    if (calledWithoutKey.add(plan)) {
+      plans.forEach((called, known) -> {
+        if (known.equals(plan)) {
+          CallLog.LOG.nullKey(called.type().getName(), called.method().getName());
+        }
+      });
+    }
   }
 
   /** The route of a reliable message, with the context of this thread. */
@@ -137,7 +178,8 @@ public final class CallRouter {
   /** Returns a router that runs completion callbacks on another executor. */
   public CallRouter completingOn(Executor executor) {
     return new CallRouter(
-        cluster, local, plans, deadline, outcomes, outgoing, deadlocks, watches, executor);
+        cluster, local, beans, deadline, outcomes, incoming, outgoing, deadlocks, watches,
+        executor);
   }
 
   /**
@@ -154,14 +196,15 @@ public final class CallRouter {
       @Nullable Object[] arguments,
       @Nullable Duration within)
       throws Throwable {
-    CallPlan plan = plans.of(type, method);
+    CallPlan plan = plan(type, method);
     if (plan.oneWay()) {
-      cast(child, type, method, arguments, within);
+      cast(child, plan, arguments, within);
       return null;
     }
     return plan.returnsStage()
-        ? AsyncTypes.asResultOf(method, () -> callAsync(child, type, method, arguments, within))
-        : call(child, type, method, arguments, within);
+        ? AsyncTypes.asResultOf(
+            method, () -> callAsync(child, method, plan, arguments, within, result -> result))
+        : call(child, type, method, plan, arguments, within);
   }
 
   /** Whether a child is waiting for the code on this thread, which therefore must not wait for that child. */
@@ -169,21 +212,22 @@ public final class CallRouter {
     return local.chains().current().contains(child);
   }
 
-  /** Whether the method returns a stage, so that the caller does not block. */
-  boolean returnsStage(Class<?> type, Method method) {
-    return plans.of(type, method).returnsStage();
-  }
-
-  /** Whether the method takes messages. */
-  boolean receives(Class<?> type, Method method) {
-    return plans.of(type, method).receives();
-  }
-
   /** Makes a call and waits for its result. */
   public @Nullable Object call(
       String child,
       Class<?> type,
       Method method,
+      @Nullable Object[] arguments,
+      @Nullable Duration within)
+      throws Throwable {
+    return call(child, type, method, plan(type, method), arguments, within);
+  }
+
+  private @Nullable Object call(
+      String child,
+      Class<?> type,
+      Method method,
+      CallPlan plan,
       @Nullable Object[] arguments,
       @Nullable Duration within)
       throws Throwable {
@@ -195,10 +239,10 @@ public final class CallRouter {
     CallTimer timer = CallTimer.begin();
     Throwable failure = null;
     try {
-      return result(child, plans.of(type, method), arguments, within);
+      return result(child, plan, arguments, within);
     } catch (Throwable thrown) {
       failure = thrown;
-      if (thrown instanceof NoSuchChildException && plans.isUndiscovered(type)) {
+      if (thrown instanceof NoSuchChildException && isUndiscovered(type)) {
         throw new NoSuchChildException(
             thrown.getMessage() + ". " + CallLog.LOG.undiscovered(type.getName()));
       }
@@ -206,6 +250,12 @@ public final class CallRouter {
     } finally {
       recordCompletion(timer, child, method, failure);
     }
+  }
+
+  /** Whether a class is annotated as a supervised bean, but is not deployed as one. */
+  private boolean isUndiscovered(Class<?> type) {
+    return BeanAnnotations.definition(type).isPresent()
+        && beans.stream().noneMatch(type::isAssignableFrom);
   }
 
   private @Nullable Object result(
@@ -293,7 +343,7 @@ public final class CallRouter {
       @Nullable Object[] arguments,
       List<String> chain) {
     Class<?> type = callee.bean().type();
-    Target target = local.methods().find(type, plan.type(), plan.key());
+    Target target = incoming.methodsOf(type).find(plan.type(), plan.key());
     if (target == null) {
       throw CallLog.LOG.wrongType(child, type.getName());
     }
@@ -302,7 +352,7 @@ public final class CallRouter {
         child,
         plan,
         target,
-        CallArguments.of(local.codec(), plan, arguments),
+        plan.localArguments(local.codec(), arguments),
         chain,
         () -> local.propagation().enter(type, target.method(), context),
         local.chains(),
@@ -318,21 +368,21 @@ public final class CallRouter {
       Method method,
       @Nullable Object[] arguments,
       @Nullable Duration within) {
-    return callAsync(child, type, method, arguments, within, result -> result);
+    return callAsync(child, method, plan(type, method), arguments, within, result -> result);
   }
 
   /** Maps the result without a dependent stage, which could not withdraw the call and would wrap its exception. */
   CompletableFuture<@Nullable Object> callAsync(
       String child,
-      Class<?> type,
       Method method,
+      CallPlan plan,
       @Nullable Object[] arguments,
       @Nullable Duration within,
       UnaryOperator<@Nullable Object> mapping) {
     CallTimer timer = CallTimer.begin();
     PendingCall call;
     try {
-      call = prepare(child, plans.of(type, method), arguments, within, List.of(), null);
+      call = prepare(child, plan, arguments, within, List.of(), null);
       outgoing.add(call);
     } catch (RuntimeException refused) {
       recordCompletion(timer, child, method, refused);
@@ -366,7 +416,11 @@ public final class CallRouter {
       Method method,
       @Nullable Object[] arguments,
       @Nullable Duration within) {
-    CallPlan plan = plans.of(type, method);
+    cast(child, plan(type, method), arguments, within);
+  }
+
+  private void cast(
+      String child, CallPlan plan, @Nullable Object[] arguments, @Nullable Duration within) {
     PendingCall call = prepare(child, plan, arguments, within, List.of(), null);
     if (within == null && plan.deadline() == null) {
       call.limitDeliveryOnly();
@@ -400,9 +454,9 @@ public final class CallRouter {
     return new PendingCall(
         child,
         plan,
-        isLocal
-            ? CallArguments.of(local.codec(), plan, arguments)
-            : CallArguments.encoded(local.codec(), arguments),
+        local.codec(),
+        arguments,
+        isLocal,
         local.clock().getAsLong() - waitedNanos,
         CallOptions.nanos(timeoutOf(plan, within)),
         chain,
@@ -419,14 +473,18 @@ public final class CallRouter {
   /** Captures a read-only call and the context of this thread, so that a watch can repeat the call. */
   WatchedMethod watch(String child, Class<?> type, RecordedQuery query, @Nullable Duration within) {
     Method method = query.call().method();
-    CallPlan plan = plans.of(type, method).copying();
-    if (query.ignoresResult() || plan.returnsStage() || !plans.isReadOnly(type, method)) {
+    CallPlan plan = plan(type, method).copying();
+    boolean readOnly = Declarations.of(CallPlan.beanOf(beans, type), method)
+        .onMethod(ReadOnly.class)
+        .isPresent();
+    if (query.ignoresResult() || plan.returnsStage() || !readOnly) {
       throw WatchLog.LOG.notWatchable(method.getName());
     } else if (!local.children().host().orElseThrow().rollout().allows(Watches.LEVEL)) {
       throw WatchLog.LOG.beforeUpgrade(child);
     }
     local.chains().awaitOutputGate();
-    CallArguments arguments = CallArguments.encoded(local.codec(), query.call().args());
+    @Nullable
+    Object[] arguments = plan.localArguments(local.codec(), query.call().args());
     List<String> context = local.propagation().capture(child, false);
     return new WatchedMethod(
         watches,
@@ -434,7 +492,9 @@ public final class CallRouter {
         version -> new PendingCall(
             child,
             plan,
+            local.codec(),
             arguments,
+            false,
             local.clock().getAsLong(),
             CallOptions.nanos(timeoutOf(plan, within)),
             List.of(),
@@ -460,7 +520,7 @@ public final class CallRouter {
       long remaining = call.deadline() - local.clock().getAsLong();
       return call.outcome().get(remaining, TimeUnit.NANOSECONDS);
     } catch (TimeoutException timeout) {
-      outgoing.expire(call.child());
+      outgoing.expire(call.child(), local.clock().getAsLong());
       call.complete(
           outcomes.timedOut(call, cluster.self())); // no effect: the call has already ended
       return call.outcome().join();

@@ -137,9 +137,10 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     RecordedCall recorded = query.call();
     CallRouter router = router(recorded.method());
     try {
-      Object result = !query.ignoresResult() && router.returnsStage(type(), recorded.method())
-          ? router.invoke(name, type(), recorded.method(), recorded.args(), within)
-          : router.call(name, type(), recorded.method(), recorded.args(), within);
+      Object result =
+          !query.ignoresResult() && router.plan(type(), recorded.method()).returnsStage()
+              ? router.invoke(name, type(), recorded.method(), recorded.args(), within)
+              : router.call(name, type(), recorded.method(), recorded.args(), within);
       return (R) (query.ignoresResult() ? query.ownValue() : result);
     } catch (Throwable thrown) {
       throw ChildReference.<X>asDeclared(thrown);
@@ -173,14 +174,15 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     RecordedQuery query = unchecked(() -> Recorder.recordQuery(type, call));
     RecordedCall recorded = query.call();
     CallRouter router = router(recorded.method());
+    CallPlan plan = router.plan(type(), recorded.method());
     CompletableFuture<@Nullable Object> result = router.callAsync(
         name,
-        type(),
         recorded.method(),
+        plan,
         recorded.args(),
         within,
         value -> query.ignoresResult() ? query.ownValue() : value);
-    if (!query.ignoresResult() && router.returnsStage(type(), recorded.method())) {
+    if (!query.ignoresResult() && plan.returnsStage()) {
       // The result is the stage itself, or a Uni of this one call.
       return CompletableFuture.completedStage(
           (R) AsyncTypes.asResultOf(recorded.method(), () -> result));
@@ -192,8 +194,10 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @SuppressWarnings("unchecked") // the result is always null
   public CompletionStage<Void> runAsync(Command<? super T, ?> call) {
     RecordedCall recorded = unchecked(() -> Recorder.record(type, call::on));
-    CompletionStage<?> ended = router(recorded.method())
-        .callAsync(name, type(), recorded.method(), recorded.args(), within, value -> null);
+    Method method = recorded.method();
+    CallRouter router = router(method);
+    CompletionStage<?> ended = router.callAsync(
+        name, method, router.plan(type(), method), recorded.args(), within, value -> null);
     return (CompletionStage<Void>) ended;
   }
 
@@ -239,7 +243,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   private Receivers receivers(CallRouter router) {
     Receivers known = receivers;
     if (known == null) {
-      known = Receivers.of(type(), type.methods(), method -> router.receives(type(), method));
+      known = Receivers.of(
+          type(), type.methods(), method -> router.plan(type(), method).receives());
       receivers = known; // a concurrent thread computes the same value
     }
     return known;

@@ -108,14 +108,7 @@ final class DeadlockDetector {
     if (host.equals(cluster.self())) {
       onProbe(cluster.self(), probe);
     } else {
-      send(host, probe);
-    }
-  }
-
-  private void send(NodeId to, CallFrame frame) {
-    PeerSession session = sessions.sessionTo(to);
-    if (session != null) {
-      sessions.send(session, frame);
+      sessions.send(host, probe);
     }
   }
 
@@ -151,7 +144,7 @@ final class DeadlockDetector {
     } else if (transmission != null && transmission.host().equals(cluster.self())) {
       incoming.onDeadlocked(cluster.self(), transmission.id(), cycle);
     } else if (transmission != null) {
-      send(transmission.host(), new Deadlocked(transmission.id(), cycle));
+      sessions.send(transmission.host(), new Deadlocked(transmission.id(), cycle));
     }
   }
 }

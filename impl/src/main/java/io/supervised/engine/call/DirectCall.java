@@ -20,7 +20,7 @@ final class DirectCall implements Delivery {
   private final String child;
   private final CallPlan plan;
   private final Target target;
-  private final CallArguments arguments;
+  private final @Nullable Object[] arguments;
   private final List<String> chain;
   private final Supplier<ContextPropagation.Scope> context;
   private final CallChains chains;
@@ -31,7 +31,7 @@ final class DirectCall implements Delivery {
       String child,
       CallPlan plan,
       Target target,
-      CallArguments arguments,
+      @Nullable Object[] arguments,
       List<String> chain,
       Supplier<ContextPropagation.Scope> context,
       CallChains chains,
@@ -82,7 +82,7 @@ final class DirectCall implements Delivery {
       throws IllegalAccessException, InvocationTargetException {
     ContextPropagation.Scope scope = context.get();
     try {
-      return instance.invoke(target.method(), arguments.values());
+      return instance.invoke(target.method(), arguments);
     } finally {
       scope.close();
     }

@@ -5,18 +5,26 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.BeanMethods.Target;
+import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
+import io.supervised.engine.child.Delivery;
+import io.supervised.engine.child.Refusal;
 import io.supervised.engine.child.StartFailure;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
-import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.core.NodeId;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,8 +32,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Dispatches remote and local calls to the children of this node, or refuses them. Thread-safe. */
+/** Takes remote and local calls from their arrival through the mailbox of their child to their reply, or refuses them. Thread-safe. */
 final class IncomingCalls {
+
+  /** The detail of a refusal by a child that had accepted the call. Release 95a146de neither sends nor reads it. */
+  static final String FROM_MAILBOX = "mailbox";
 
   private static final long MIN_NANOS_TO_WAIT =
       TimeUnit.MILLISECONDS.toNanos(4 * EarlyCalls.MAX_HOLD_MILLIS);
@@ -34,7 +45,8 @@ final class IncomingCalls {
   private final LocalCallContext local;
   private final EarlyCalls early;
   private final BrokenStreams broken = new BrokenStreams();
-  private final Map<CallKey, ReplyGuard> unanswered = new ConcurrentHashMap<>();
+  private final Map<CallKey, Call> unanswered = new ConcurrentHashMap<>();
+  private final Map<Class<?>, BeanMethods> beans = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   IncomingCalls(ChildLocations cluster, LocalCallContext local, Scheduler scheduler) {
@@ -75,6 +87,11 @@ final class IncomingCalls {
    */
   record Blocker(Object run, boolean begun) {}
 
+  BeanMethods methodsOf(Class<?> bean) {
+    BeanMethods known = beans.get(bean); // takes no lock
+    return known != null ? known : beans.computeIfAbsent(bean, BeanMethods::of);
+  }
+
   /** Whether the child runs on this node, regardless of the routing information. */
   boolean runs(String child) {
     return local.children().find(child) != null;
@@ -85,16 +102,13 @@ final class IncomingCalls {
     return cluster.isKnownAbsent(child) || local.children().isAboutToStart(child);
   }
 
-  void dispatch(Arrival call, ReplyTo replyTo) {
-    ReplyGuard reply = new ReplyGuard(call, replyTo);
-    unanswered.put(reply.caller(), reply);
-    if (call.caller().equals(cluster.self())) { // its outbox is notified of the start
-      tryDispatch(call, reply, false, false);
-      return;
-    }
-    EarlyCalls.Held held = mayWait -> tryDispatch(call, reply, mayWait, true);
-    if (!early.append(call.child(), held) && !tryDispatch(call, reply, true, false)) {
-      early.hold(call.child(), held);
+  void dispatch(Arrival arrival, ReplyTo replyTo) {
+    Call call = new Call(arrival, replyTo);
+    unanswered.put(call.key, call);
+    if (arrival.caller().equals(cluster.self())) { // its outbox is notified of the start
+      tryDispatch(call, false, false);
+    } else if (!early.append(arrival.child(), call) && !tryDispatch(call, true, false)) {
+      early.hold(arrival.child(), call);
     }
   }
 
@@ -103,102 +117,56 @@ final class IncomingCalls {
   }
 
   /** Enqueues or refuses a call; false if it should wait for its child's start instead. */
-  private boolean tryDispatch(Arrival call, ReplyGuard reply, boolean mayWait, boolean hasWaited) {
-    if (closed || isBroken(call)) {
-      reply.refused(RefusalReason.NOT_HERE, "");
+  private boolean tryDispatch(Call call, boolean mayWait, boolean hasWaited) {
+    Arrival arrival = call.arrival;
+    if (closed || isBroken(arrival)) {
+      call.refused(RefusalReason.NOT_HERE, "");
       return true;
     }
-    Callee child = local.children().find(call.child());
+    Callee child = local.children().find(arrival.child());
     if (child == null) {
       // the refusal must reach the caller in time, or the outcome would be unknown to it
-      boolean hasTime = call.deadline() - local.clock().getAsLong() > MIN_NANOS_TO_WAIT;
-      return refuse(call, reply, mayWait && hasTime, hasWaited);
+      boolean hasTime = arrival.deadline() - local.clock().getAsLong() > MIN_NANOS_TO_WAIT;
+      return refuse(call, mayWait && hasTime, hasWaited);
     }
-    enqueue(call, reply, child);
+    call.enqueueAt(child);
     return true;
   }
 
-  private void enqueue(Arrival call, ReplyGuard reply, Callee child) {
-    Class<?> type = child.bean().type();
-    Target target = local.methods().find(type, call.type(), call.method());
-    if (target == null
-        && !local.methods().accepts(type, call.type(), call.method(), call.context())) {
-      reply.refused(RefusalReason.WRONG_TYPE, type.getName());
-      return;
-    }
-    CallIdentity identity = CallIdentity.from(call.context());
-    boolean concurrent = identity == null && target != null && target.concurrent();
-    IncomingCall.CallRequest request = new IncomingCall.CallRequest(
-        call.child(),
-        target == null ? null : target.method(),
-        concurrent,
-        identity,
-        () -> target == null
-            ? message(type, call)
-            : new IncomingCall.Invocation(target.method(), call.arguments().get()),
-        call.deadline(),
-        call.chain(),
-        method -> local.propagation().enter(type, method, CallRouter.propagated(call.context())),
-        concurrent ? reply : call.child(),
-        here -> cluster.callerOf(call.caller()),
-        () -> mayCreate(type, call),
-        () -> tryBegin(call, reply),
-        call.callerThread());
-    reply.concurrent = concurrent;
-    child.enqueue(new IncomingCall(request, reply, local.chains(), local.clock()));
+  private boolean mayStart(Class<?> bean, Arrival arrival) {
+    return methodsOf(bean).mayStart(arrival.type(), arrival.method(), arrival.context());
   }
 
-  private IncomingCall.Invocation message(Class<?> bean, Arrival call) {
-    StoredValues values = local.deliveries().values(bean);
-    Object message = values.readMessage((byte[]) requireNonNull(call.arguments().get()[0]));
-    return new IncomingCall.Invocation(values.receivers().find(message), new Object[] {message});
-  }
-
-  private boolean mayStart(Class<?> bean, Arrival call) {
-    return local.methods().mayStart(bean, call.type(), call.method(), call.context());
-  }
-
-  /** As {@link BeanMethods#mayStart}, but exact for a message too, which only a thread of the child may decode. */
-  private boolean mayCreate(Class<?> bean, Arrival call) {
-    try {
-      return mayStart(bean, call)
-          && (call.method() != BeanMethods.MESSAGE
-              || !CreatingMethods.existIn(bean)
-              || CreatingMethods.mayCreate(bean, message(bean, call).method()));
-    } catch (SerializationException | IllegalArgumentException unreadable) {
-      return true; // the delivery fails with this cause, which tells more than a missing child
-    }
-  }
-
-  private boolean refuse(Arrival call, ReplyGuard reply, boolean mayWait, boolean hasWaited) {
-    String absent = call.child();
+  private boolean refuse(Call call, boolean mayWait, boolean hasWaited) {
+    Arrival arrival = call.arrival;
+    String absent = arrival.child();
     Predicate<Class<?>> called =
-        bean -> local.methods().accepts(bean, call.type(), call.method(), call.context());
+        bean -> methodsOf(bean).accepts(arrival.type(), arrival.method(), arrival.context());
     Optional<String> elsewhere = cluster.remoteLocation(absent);
     Optional<String> givenUp = cluster.givenUpReason(absent);
     Optional<Class<?>> otherType = cluster.passivatedType(absent).filter(called.negate());
     if (elsewhere.isPresent()) {
-      reply.refused(RefusalReason.ELSEWHERE, elsewhere.get());
+      call.refused(RefusalReason.ELSEWHERE, elsewhere.get());
     } else if (local.children().lacksReplica(absent)) {
-      reply.refused(RefusalReason.NO_REPLICA, "");
+      call.refused(RefusalReason.NO_REPLICA, "");
     } else if (givenUp.isPresent()) {
-      reply.refused(RefusalReason.GIVEN_UP, givenUp.get());
+      call.refused(RefusalReason.GIVEN_UP, givenUp.get());
     } else if (otherType.isPresent()) {
-      reply.refused(RefusalReason.WRONG_TYPE, otherType.get().getName());
+      call.refused(RefusalReason.WRONG_TYPE, otherType.get().getName());
     } else {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean known = cluster.isKnownAbsent(absent);
-      if (known && !cluster.startsOnDemand(absent, bean -> mayStart(bean, call))) {
-        reply.refused(RefusalReason.NO_SUCH_CHILD, failure);
+      if (known && !cluster.startsOnDemand(absent, bean -> mayStart(bean, arrival))) {
+        call.refused(RefusalReason.NO_SUCH_CHILD, failure);
       } else if (local.children().awaitsStore(absent)) {
-        reply.refused(RefusalReason.NO_STORE, failure);
+        call.refused(RefusalReason.NO_STORE, failure);
       } else if (mayWait
           && failure.isEmpty()
           && (known || local.children().isAboutToStart(absent))) {
         return false;
       } else {
-        reply.refused(RefusalReason.NOT_HERE, hasWaited ? "" : failure);
+        call.refused(RefusalReason.NOT_HERE, hasWaited ? "" : failure);
       }
     }
     return true;
@@ -215,21 +183,21 @@ final class IncomingCalls {
     if (id.equals(CallId.NONE)) {
       return new Blocker(child, false);
     }
-    ReplyGuard reply = unanswered.get(new CallKey(caller, id));
-    if (reply == null) {
+    Call call = unanswered.get(new CallKey(caller, id));
+    if (call == null) {
       return null;
     }
-    if (reply.hasBegun()) {
-      return new Blocker(reply.concurrent ? reply : child, true);
+    if (call.hasBegun()) {
+      return new Blocker(call.execution(), true);
     }
-    return reply.concurrent ? null : new Blocker(child, false);
+    return call.concurrent ? null : new Blocker(child, false);
   }
 
   /** Refuses a deadlocked call, unless it has started. */
   void onDeadlocked(NodeId caller, CallId id, String cycle) {
-    ReplyGuard reply = unanswered.get(new CallKey(caller, id));
-    if (reply != null) {
-      reply.refuseUnlessBegun(RefusalReason.CYCLE, cycle);
+    Call call = unanswered.get(new CallKey(caller, id));
+    if (call != null) {
+      call.refuseUnlessBegun(RefusalReason.CYCLE, cycle);
     }
   }
 
@@ -249,18 +217,11 @@ final class IncomingCalls {
    */
   void close() {
     closed = true;
-    unanswered.values().stream().filter(ReplyGuard::hasBegun).forEach(ReplyGuard::abandoned);
+    unanswered.values().stream().filter(Call::hasBegun).forEach(Call::abandoned);
   }
 
-  /** Whether a call may start. A started call either completes or is reported as abandoned. */
-  private boolean tryBegin(Arrival call, ReplyGuard reply) {
-    return reply.begin()
-        && !closed
-        && !isBroken(call); // in this order, because close() checks for started calls
-  }
-
-  private boolean isBroken(Arrival call) {
-    return broken.contains(call.caller(), call.id().stream());
+  private boolean isBroken(Arrival arrival) {
+    return broken.contains(arrival.caller(), arrival.id().stream());
   }
 
   private enum Progress {
@@ -269,74 +230,242 @@ final class IncomingCalls {
     ANSWERED
   }
 
-  /** Replies at most once, and marks the stream as broken before the caller receives the refusal. */
-  private final class ReplyGuard implements ReplyTo {
-
-    private final Arrival call;
+  /** One call. It replies at most once, and marks its stream as broken before the caller receives a temporary refusal. */
+  private final class Call implements Delivery, EarlyCalls.Held {
+    private final Arrival arrival;
     private final ReplyTo replyTo;
+    private final CallKey key;
     private final AtomicReference<Progress> progress = new AtomicReference<>(Progress.WAITING);
+
+    // Set once, before the child has the call.
+    private Class<?> bean = Object.class;
+    private @Nullable Method method; // null for a reliable message, whose content selects it
+    private @Nullable CallIdentity identity;
     private volatile boolean concurrent;
 
-    ReplyGuard(Arrival call, ReplyTo replyTo) {
-      this.call = call;
+    Call(Arrival arrival, ReplyTo replyTo) {
+      this.arrival = arrival;
       this.replyTo = replyTo;
-    }
-
-    private CallKey caller() {
-      return new CallKey(call.caller(), call.id());
-    }
-
-    private boolean begin() {
-      return progress.compareAndSet(Progress.WAITING, Progress.BEGUN);
-    }
-
-    private boolean hasBegun() {
-      return progress.get() == Progress.BEGUN;
-    }
-
-    private boolean claimReply() {
-      unanswered.remove(caller(), this);
-      return progress.getAndSet(Progress.ANSWERED) != Progress.ANSWERED;
-    }
-
-    private void refuseUnlessBegun(RefusalReason reason, String detail) {
-      if (progress.compareAndSet(Progress.WAITING, Progress.ANSWERED)) {
-        unanswered.remove(caller(), this);
-        replyTo.refused(reason, detail);
-      }
+      this.key = new CallKey(arrival.caller(), arrival.id());
     }
 
     @Override
-    public void returned(@Nullable Object value) {
-      if (claimReply()) {
-        replyTo.returned(call.method() == BeanMethods.MESSAGE ? null : value);
+    public boolean release(boolean mayWait) {
+      return tryDispatch(this, mayWait, true);
+    }
+
+    void enqueueAt(Callee child) {
+      assert bean == Object.class : "a call is enqueued once";
+      bean = child.bean().type();
+      BeanMethods methods = methodsOf(bean);
+      Target target = methods.find(arrival.type(), arrival.method());
+      if (target == null && !methods.accepts(arrival.type(), arrival.method(), arrival.context())) {
+        refused(RefusalReason.WRONG_TYPE, bean.getName());
+        return;
       }
+      method = target == null ? null : target.method();
+      identity = CallIdentity.from(arrival.context());
+      concurrent = identity == null && target != null && target.concurrent();
+      child.enqueue(this);
     }
 
     @Override
-    public void threw(Throwable thrown) {
-      if (CallIdentity.isIn(call.context()) && local.deliveries().isUnconfirmed(thrown)) {
+    public Optional<Method> method() {
+      return Optional.ofNullable(method);
+    }
+
+    /** The deadline of a reliable message limits one attempt, and the next one finds the receipt of a handler that took longer. */
+    @Override
+    public Optional<Duration> timeLeft() {
+      return method()
+          .map(called -> Duration.ofNanos(arrival.deadline() - local.clock().getAsLong()));
+    }
+
+    @Override
+    public @Nullable CallIdentity identity() {
+      return identity;
+    }
+
+    /** As {@link BeanMethods#mayStart}, but exact for a message too, which only a thread of the child may decode. */
+    @Override
+    public boolean mayCreate() {
+      try {
+        return mayStart(bean, arrival)
+            && (arrival.method() != BeanMethods.MESSAGE
+                || !CreatingMethods.existIn(bean)
+                || CreatingMethods.mayCreate(bean, handlerOf(message())));
+      } catch (SerializationException | IllegalArgumentException unreadable) {
+        return true; // the delivery fails with this cause, which tells more than a missing child
+      }
+    }
+
+    private Object message() {
+      return local.deliveries().values(bean).readMessage((byte[])
+          requireNonNull(arrival.arguments().get()[0]));
+    }
+
+    private Method handlerOf(Object message) {
+      return local.deliveries().values(bean).receivers().find(message);
+    }
+
+    /** Only the first read of a watch is a use. */
+    @Override
+    public boolean countsAsUse() {
+      return !(identity instanceof CallIdentity.Watched watched)
+          || watched.version().isEmpty();
+    }
+
+    @Override
+    public boolean isConcurrent() {
+      return concurrent;
+    }
+
+    @Override
+    public @Nullable CallerThread callerThread() {
+      return arrival.callerThread();
+    }
+
+    @Override
+    public boolean canRunOnNextInstance() {
+      return true;
+    }
+
+    @Override
+    public boolean acceptsHeldReply() {
+      return true;
+    }
+
+    @Override
+    public void refuse(Refusal reason) {
+      refused(RefusalReason.of(reason), FROM_MAILBOX);
+    }
+
+    @Override
+    public void perform(Instance instance) {
+      if (local.clock().getAsLong() - arrival.deadline() >= 0) {
+        refuse(Refusal.EXPIRED);
+        return;
+      }
+      Method called = method;
+      @Nullable Object[] arguments;
+      try {
+        if (called == null) {
+          Object message = message();
+          arguments = new Object[] {message};
+          called = handlerOf(message);
+        } else {
+          arguments = arrival.arguments().get();
+        }
+      } catch (SerializationException | IllegalArgumentException unreadable) {
+        if (method == null) {
+          threw(unreadable); // unlike a refusal, this counts towards parking
+        } else {
+          refused(RefusalReason.UNREADABLE, String.valueOf(unreadable.getMessage()));
+        }
+        return;
+      }
+      // In this order, because close() abandons the calls that have begun. In a broken stream, the
+      // call would overtake a refused one.
+      if (progress.compareAndSet(Progress.WAITING, Progress.BEGUN)
+          && !closed
+          && !isBroken(arrival)) {
+        run(instance, called, arguments);
+      } else {
+        refuse(Refusal.NOT_HERE);
+      }
+    }
+
+    private void run(Instance instance, Method called, @Nullable Object[] arguments) {
+      Object value;
+      CallChains.Link before = local
+          .chains()
+          .enter(
+              arrival.chain(),
+              arrival.child(),
+              execution(),
+              here -> cluster.callerOf(arrival.caller()));
+      try {
+        value = invoke(instance, called, arguments);
+      } catch (InvocationTargetException thrown) {
+        threw(thrown.getTargetException());
+        return;
+      } catch (IllegalAccessException | RuntimeException | Error failed) {
+        threw(failed);
+        return;
+      } finally {
+        local.chains().leave(before);
+      }
+      if (value instanceof CompletionStage<?> stage) {
+        var unused = stage.whenComplete(this::completed);
+      } else {
+        completed(value, null);
+      }
+    }
+
+    /** Identifies the execution in a {@link CallChains}. */
+    private Object execution() {
+      return concurrent ? this : arrival.child();
+    }
+
+    private @Nullable Object invoke(Instance instance, Method called, @Nullable Object[] arguments)
+        throws IllegalAccessException, InvocationTargetException {
+      ContextPropagation.Scope context =
+          local.propagation().enter(bean, called, CallRouter.propagated(arrival.context()));
+      try {
+        return instance.invoke(called, arguments);
+      } finally {
+        context.close();
+      }
+    }
+
+    private void completed(@Nullable Object value, @Nullable Throwable failed) {
+      if (failed != null) {
+        threw(
+            failed instanceof CompletionException && failed.getCause() != null
+                ? failed.getCause()
+                : failed);
+      } else if (claimReply()) {
+        replyTo.returned(arrival.method() == BeanMethods.MESSAGE ? null : value);
+      }
+    }
+
+    private void threw(Throwable thrown) {
+      if (identity != null && local.deliveries().isUnconfirmed(thrown)) {
         abandoned(); // the caller repeats it
       } else if (claimReply()) {
         replyTo.threw(thrown);
       }
     }
 
-    @Override
-    public void abandoned() {
+    void abandoned() {
       if (claimReply()) {
         replyTo.abandoned();
       }
     }
 
-    @Override
-    public void refused(RefusalReason reason, String detail) {
+    void refused(RefusalReason reason, String detail) {
       if (claimReply()) {
         if (reason.isTemporary()) {
-          broken.add(call.caller(), call.id().stream());
+          broken.add(arrival.caller(), arrival.id().stream());
         }
         replyTo.refused(reason, detail);
       }
+    }
+
+    void refuseUnlessBegun(RefusalReason reason, String detail) {
+      if (progress.compareAndSet(Progress.WAITING, Progress.ANSWERED)) {
+        unanswered.remove(key, this);
+        replyTo.refused(reason, detail);
+      }
+    }
+
+    boolean hasBegun() {
+      return progress.get() == Progress.BEGUN;
+    }
+
+    private boolean claimReply() {
+      unanswered.remove(key, this);
+      return progress.getAndSet(Progress.ANSWERED) != Progress.ANSWERED;
     }
   }
 

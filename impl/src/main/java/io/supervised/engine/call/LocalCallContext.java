@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
  * The components that execute calls on this node.
  *
  * @param children the local children
- * @param methods the methods of their beans
  * @param chains tracks which child waits for which
  * @param codec encodes arguments and results
  * @param clock monotonic, in nanoseconds
@@ -17,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 record LocalCallContext(
     LocalChildren children,
-    BeanMethods methods,
+
     CallChains chains,
     Codec codec,
     LongSupplier clock,

@@ -27,7 +27,9 @@ record MessageTransport(
       PendingCall call = new PendingCall(
           route.child(),
           CallPlan.ofMessage(route.type()),
-          CallArguments.encoded(local.codec(), new Object[] {message.payload()}),
+          local.codec(),
+          new Object[] {message.payload()},
+          false,
           local.clock().getAsLong(),
           CallOptions.nanos(deadline),
           List.of(),

@@ -1,11 +1,16 @@
 package io.supervised.engine.call;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NotExecutedException;
+import io.supervised.SerializationException;
+import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +18,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An outgoing call, from its creation until its outcome is known. */
+/** An outgoing call, from its creation until its outcome is known. It holds a copy of the arguments, as values or as bytes. */
 final class PendingCall {
+
+  static final String ARGUMENT = "argument";
 
   private final String child;
   private final CallPlan plan;
-  private final CallArguments arguments;
+  private final Codec codec;
+  private final @Nullable Object @Nullable [] values;
+  private volatile byte @Nullable [] bytes;
   private final long createdAt;
   private final long timeoutNanos;
   private final List<String> chain;
@@ -38,6 +47,7 @@ final class PendingCall {
   /**
    * Creates a call.
    *
+   * @param local whether the child is probably on this node, so that the arguments are not encoded yet
    * @param createdAt the creation time, by the clock of this node, in nanoseconds
    * @param timeoutNanos how long it may take, in nanoseconds
    * @param chain the children that wait for it
@@ -47,7 +57,9 @@ final class PendingCall {
   PendingCall(
       String child,
       CallPlan plan,
-      CallArguments arguments,
+      Codec codec,
+      @Nullable Object[] arguments,
+      boolean local,
       long createdAt,
       long timeoutNanos,
       List<String> chain,
@@ -55,7 +67,9 @@ final class PendingCall {
       @Nullable CallerThread callerThread) {
     this.child = child;
     this.plan = plan;
-    this.arguments = arguments;
+    this.codec = codec;
+    this.values = local ? plan.localArguments(codec, arguments) : null;
+    this.bytes = local ? null : codec.encode(arguments, ARGUMENT);
     this.createdAt = createdAt;
     this.timeoutNanos = timeoutNanos;
     this.chain = chain;
@@ -71,8 +85,36 @@ final class PendingCall {
     return plan;
   }
 
-  CallArguments arguments() {
-    return arguments;
+  /** The arguments for a child on this node. Encoded ones are decoded for each attempt, because the method may change them. */
+  @Nullable
+  Object[] arguments() {
+    if (values != null) {
+      return values;
+    }
+    byte[] encoded = encodedArguments();
+    return codec.decode(encoded, 0, encoded.length, ARGUMENT);
+  }
+
+  /** The arguments for another node; throws {@link SerializationException} only if the call was prepared as a local one. */
+  byte[] encodedArguments() {
+    byte[] encoded = bytes;
+    if (encoded == null) {
+      encoded = codec.encode(requireNonNull(values), ARGUMENT);
+      bytes = encoded;
+    }
+    return encoded;
+  }
+
+  /** The result that another node has sent. */
+  Outcome returned(Bytes result) {
+    return () -> {
+      try {
+        return codec
+            .decode(result.array(), result.offset(), result.length(), CallOutcomes.RESULT)[0];
+      } catch (SerializationException unreadable) {
+        throw CallOutcomes.unreadable(child, unreadable);
+      }
+    };
   }
 
   long timeoutNanos() {
@@ -186,7 +228,7 @@ final class PendingCall {
 
   /**
    * The time limit of a one-way call without an explicit deadline. Only the time in which no child takes the call counts, and none once
-   * a healthy child has accepted it. Guarded by the lock of the {@link Outbox}.
+   * a healthy child has accepted it. Guarded by the lock of its outbox.
    */
   private static final class DeliveryLimit {
 

@@ -75,8 +75,7 @@ public final class Watches {
       receive(cluster.self(), frame);
       return true;
     }
-    PeerSession session = to == null ? null : sessions.sessionTo(to);
-    return session != null && sessions.send(session, frame);
+    return to != null && sessions.send(to, frame);
   }
 
   /** Does not block. */

@@ -3,7 +3,7 @@
  * deadline. A call that fails with {@link io.supervised.NotExecutedException} definitely did not run.
  *
  * <p>A call begins at {@link io.supervised.engine.call.CallRouter}. {@code DirectCall} runs it at once if the child is local and idle.
- * Otherwise it waits in the child's {@code Outbox}, which sends it to the current holder and resends it after a temporary refusal.
+ * Otherwise {@code OutgoingCalls} sends it to the current holder and resends it after a temporary refusal.
  * {@link io.supervised.engine.call.CallExchange} receives the frames that {@code FrameCodec} encodes. It passes requests to
  * {@code IncomingCalls}, which enqueues them in the child's mailbox, and replies to {@code OutgoingCalls}.
  *

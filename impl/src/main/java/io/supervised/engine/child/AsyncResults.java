@@ -1,10 +1,5 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.bean.ForwardingInstance;
-import io.supervised.engine.child.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.commit.HeldReply;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -23,20 +18,10 @@ final class AsyncResults {
 
   private int heldReplies;
 
-  /** Wraps the instance to track the stages that it returns. */
-  Instance track(Instance instance) {
-    return new TrackingInstance(instance, this);
-  }
-
-  private void add(CompletionStage<?> result) {
+  void add(CompletionStage<?> result) {
     // A minimal stage, as from completedStage(), throws from isDone().
     if (result instanceof CompletableFuture<?> future
         && future.toCompletableFuture().isDone()) {
-      return;
-    }
-    if (result instanceof HeldReply) {
-      countHeld(1);
-      var unused = result.whenComplete((value, thrown) -> countHeld(-1));
       return;
     }
     register(result);
@@ -57,8 +42,10 @@ final class AsyncResults {
     }
   }
 
-  private synchronized void countHeld(int change) {
+  /** Counts a reply that waits for replication after the turn of its call. */
+  synchronized void countHeld(int change) {
     heldReplies += change;
+    assert heldReplies >= 0;
   }
 
   private synchronized boolean hasPending() {
@@ -88,19 +75,5 @@ final class AsyncResults {
   synchronized boolean hasPendingFor(long nanos) {
     return pending != null
         && pending.values().stream().anyMatch(since -> System.nanoTime() - since >= nanos);
-  }
-
-  private record TrackingInstance(Instance instance, AsyncResults results)
-      implements ForwardingInstance {
-
-    @Override
-    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
-        throws IllegalAccessException, InvocationTargetException {
-      Object result = instance.invoke(method, arguments);
-      if (result instanceof CompletionStage<?> stage) {
-        results.add(stage);
-      }
-      return result;
-    }
   }
 }

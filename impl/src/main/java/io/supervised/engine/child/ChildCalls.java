@@ -2,14 +2,18 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.RunningCalls.Running;
+import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallMode;
+import io.supervised.engine.child.commit.HeldReply;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.metrics.LatencyHistogram;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -26,7 +30,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
-final class ChildCalls {
+final class ChildCalls implements Callee {
   private static final long RETRY_MILLIS = 10;
 
   private final LiveChild child;
@@ -51,12 +55,18 @@ final class ChildCalls {
     this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
   }
 
-  void enqueue(Delivery call) {
+  @Override
+  public SupervisedBean bean() {
+    return child.bean();
+  }
+
+  @Override
+  public void enqueue(Delivery call) {
     mailbox.add(call);
   }
 
-  /** Runs a call on the caller's thread; false if it has to be queued or refused instead. */
-  boolean performNow(Delivery call) {
+  @Override
+  public boolean performNow(Delivery call) {
     if (!mayRunOnThisThread()) {
       return false;
     }
@@ -240,22 +250,27 @@ final class ChildCalls {
 
   /** As {@link io.supervised.engine.child.commit.CommitContext#replyExecutor}. */
   Executor replyExecutor(boolean keepTurn, boolean plain) {
-    Executor replies = reply -> {
-      if (!(plain && Batch.runAtEnd(reply))) {
-        host.threads().callbacks().execute(reply);
+    if (keepTurn) {
+      mailbox.extendTurn();
+    } else {
+      results.countHeld(1); // nothing else makes a stop wait for this reply
+    }
+    return reply -> {
+      Runnable last = () -> {
+        try {
+          reply.run();
+        } finally {
+          if (keepTurn) {
+            mailbox.endTurn();
+          } else {
+            results.countHeld(-1);
+          }
+        }
+      };
+      if (!(plain && Batch.runAtEnd(last))) {
+        host.threads().callbacks().execute(last);
       }
     };
-    if (!keepTurn) {
-      return replies;
-    }
-    mailbox.extendTurn();
-    return reply -> replies.execute(() -> {
-      try {
-        reply.run();
-      } finally {
-        mailbox.endTurn();
-      }
-    });
   }
 
   private void completeLater(Runnable completion) {
@@ -337,7 +352,7 @@ final class ChildCalls {
 
   /** Wraps the instance to track the stages that it returns and, if calls are counted, their durations. */
   Instance instrument(Instance instance) {
-    Instance watched = results.track(instance);
+    Instance watched = new TrackingInstance(instance, results);
     return recent == null ? watched : new ObservedInstance(watched, recent);
   }
 
@@ -411,5 +426,20 @@ final class ChildCalls {
     Thread[] one = {null};
     running.forEach(call -> one[0] = call.thread());
     return one[0];
+  }
+
+  /** A {@link HeldReply} is not tracked here, because its {@link #replyExecutor} accounts for it. */
+  private record TrackingInstance(Instance instance, AsyncResults results)
+      implements ForwardingInstance {
+
+    @Override
+    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+        throws IllegalAccessException, InvocationTargetException {
+      Object result = instance.invoke(method, arguments);
+      if (result instanceof CompletionStage<?> stage && !(result instanceof HeldReply)) {
+        results.add(stage);
+      }
+      return result;
+    }
   }
 }

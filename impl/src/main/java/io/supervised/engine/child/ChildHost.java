@@ -161,7 +161,11 @@ public final class ChildHost {
   /** The running child of that name, or the queue that holds its calls until it runs again; null if there is neither. */
   public @Nullable Callee callee(String name) {
     WaitingCalls held = waiting.get(name);
-    return held == null ? find(name).orElse(null) : held;
+    if (held != null) {
+      return held;
+    }
+    LiveChild live = children.get(name);
+    return live != null && live.isRunning() ? live.calls() : null;
   }
 
   /** Holds the queued calls for a limited time for the next activation, after a call has ended the current one. */
@@ -262,7 +266,7 @@ public final class ChildHost {
     }
     called = false;
     for (LiveChild child : children.values()) {
-      if (child.checkStuckCalls(limits)) {
+      if (child.calls().checkStuckCalls(limits)) {
         called = true;
       }
     }

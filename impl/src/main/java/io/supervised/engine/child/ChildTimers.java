@@ -216,7 +216,7 @@ final class ChildTimers {
 
     private void fire() {
       if (takeTurn()) {
-        child.enqueue(this);
+        child.calls().enqueue(this);
       }
     }
 

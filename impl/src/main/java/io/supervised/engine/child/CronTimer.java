@@ -115,7 +115,7 @@ final class CronTimer implements Delivery {
   private void checkDue() {
     runOrRetry(() -> {
       if (isDue()) {
-        child.enqueue(this);
+        child.calls().enqueue(this);
       } else {
         waitForNext();
       }

@@ -115,7 +115,7 @@ final class DeliveryScheduler {
           .thenAccept(done -> release(saveQueued, done));
     }
     if (remind && reminderQueued.compareAndSet(false, true)) {
-      child.enqueue(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
+      child.calls().enqueue(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
     }
   }
 

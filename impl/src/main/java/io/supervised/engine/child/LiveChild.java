@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One activation of a child, from its {@link ActivationStart} to its {@link ActivationEnd}. Thread-safe.
  */
-public final class LiveChild implements ChildContext, Callee, Movable {
+public final class LiveChild implements ChildContext, Movable {
 
   private final ChildHost host;
   private final ChildPlan plan;
@@ -227,7 +227,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return plan;
   }
 
-  @Override
+  /** The bean of which the child is an instance. */
   public SupervisedBean bean() {
     return plan.bean();
   }
@@ -364,25 +364,10 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   // ---- calls
 
-  @Override
-  public void enqueue(Delivery call) {
-    calls.enqueue(call);
-  }
-
-  @Override
-  public boolean performNow(Delivery call) {
-    return calls.performNow(call);
-  }
-
   /** The instance, while it can be called. */
   @Nullable
   Instance callable() {
     return isRunning() ? instance : null;
-  }
-
-  /** As {@link ChildCalls#checkStuckCalls}. */
-  boolean checkStuckCalls(StuckCallLimits limits) {
-    return calls.checkStuckCalls(limits);
   }
 
   // ---- the start

@@ -57,7 +57,7 @@ public final class MailboxTask<T> implements Delivery {
       child.lifecycle().run(() -> value.set(work.get()));
       return requireNonNull(value.get());
     });
-    child.enqueue(task);
+    child.calls().enqueue(task);
     return task;
   }
 

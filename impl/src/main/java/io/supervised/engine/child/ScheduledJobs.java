@@ -57,7 +57,7 @@ public final class ScheduledJobs {
       run.execute(run.monitored(method.getName(), recorded(child, method, result::set)), instance);
       return requireNonNull(result.get());
     });
-    child.enqueue(task);
+    child.calls().enqueue(task);
     return task;
   }
 

@@ -43,7 +43,7 @@ final class WaitingCalls implements Callee {
     if (to == null) {
       call.refuse(Refusal.NOT_HERE);
     } else {
-      to.enqueue(call);
+      to.calls().enqueue(call);
     }
   }
 
@@ -65,7 +65,7 @@ final class WaitingCalls implements Callee {
       concurrent = waiting.stream().filter(Delivery::isConcurrent).toList();
       waiting.clear();
     }
-    concurrent.forEach(live::enqueue);
+    concurrent.forEach(live.calls()::enqueue);
     live.calls().begin();
     return true;
   }

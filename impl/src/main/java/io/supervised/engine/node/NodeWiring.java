@@ -13,7 +13,6 @@ import io.supervised.engine.call.Watches;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -29,7 +28,6 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
-import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SharedSignal;
@@ -480,18 +478,11 @@ public final class NodeWiring {
   }
 
   private CallExchange exchange(FrameChannel channel, VersionReader versions) {
+    RoutingTable routes = new RoutingTable(this, registrar -> services.apply(registrar), versions);
     return new CallExchange(
         configuration.calls(),
-        new RoutingTable(
-            loop::state,
-            names,
-            knownNodes,
-            this::lacks,
-            () -> onDemand,
-            this::givenUp,
-            this::startFailure,
-            connections.network()::certificateOf),
-        new NodeCallees(name, host, segments, registrar -> services.apply(registrar), versions),
+        routes,
+        routes,
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         host.chains(),
         specifications.codec(),
@@ -512,24 +503,5 @@ public final class NodeWiring {
         ChildOperations::isUnsettled);
     return CompletableFuture.completedFuture(command)
         .thenComposeAsync(registrars::send, threads.internalCallbacks());
-  }
-
-  /** Checks the lease last, because this node's view of its segments is accurate only while the lease is valid. */
-  private boolean lacks(String child) {
-    return segments.lacks(child) && gate.isValid();
-  }
-
-  /** While the database has lost rows, each attempt counts as failed, so that a caller does not wait for its deadline. */
-  private Optional<StartFailure> startFailure(String child) {
-    return registry
-        .archive()
-        .flatMap(ArchiveReader::loss)
-        .filter(lost -> !RegistrarNames.isRegistrar(child) && segments.dependsOnArchive(child))
-        .map(lost -> new StartFailure(true, Long.toHexString(System.nanoTime()), lost))
-        .or(() -> host.problems().startFailure(child));
-  }
-
-  private Optional<String> givenUp(String child) {
-    return segments.givenUpReason(child).filter(reason -> gate.isValid());
   }
 }

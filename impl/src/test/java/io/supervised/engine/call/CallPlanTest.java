@@ -75,10 +75,12 @@ class CallPlanTest {
     }
   }
 
-  private final CallPlans plans = new CallPlans(List.of(Post.class));
+  private static CallPlan plan(List<Class<?>> beans, Class<?> type, Method method) {
+    return CallPlan.of(type, CallPlan.beanOf(beans, type), method);
+  }
 
   private CallPlan plan(Class<?> type, String method, Class<?>... parameters) {
-    return plans.of(type, method(type, method, parameters));
+    return plan(List.of(Post.class), type, method(type, method, parameters));
   }
 
   private static Method method(Class<?> type, String name, Class<?>... parameters) {
@@ -110,18 +112,18 @@ class CallPlanTest {
 
   @Test
   void an_overriding_method_inherits_annotations() {
-    CallPlans both = new CallPlans(List.of(Pigeon.class));
-    assertThat(both.of(Pigeon.class, method(Pigeon.class, "waiting")).deadline())
+    List<Class<?>> both = List.of(Pigeon.class);
+    assertThat(plan(both, Pigeon.class, method(Pigeon.class, "waiting")).deadline())
         .isEqualTo(Duration.ofSeconds(9));
-    assertThat(both.of(Mailer.class, method(Mailer.class, "flush")).oneWay()).isTrue();
+    assertThat(plan(both, Mailer.class, method(Mailer.class, "flush")).oneWay()).isTrue();
   }
 
   @Test
   void an_interface_of_several_beans_uses_only_its_own_annotations() {
-    CallPlans several = new CallPlans(List.of(Post.class, Pigeon.class));
-    assertThat(several.of(Mailer.class, method(Mailer.class, "waiting")).deadline())
+    List<Class<?>> several = List.of(Post.class, Pigeon.class);
+    assertThat(plan(several, Mailer.class, method(Mailer.class, "waiting")).deadline())
         .isEqualTo(Duration.ofSeconds(8));
-    assertThat(several.of(Post.class, method(Post.class, "waiting")).deadline())
+    assertThat(plan(several, Post.class, method(Post.class, "waiting")).deadline())
         .isEqualTo(Duration.ofSeconds(9));
   }
 

@@ -33,7 +33,7 @@ class DirectCallTest {
         "cart",
         plan,
         new Target(method, false),
-        CallArguments.of(codec, plan, new Object[0]),
+        new Object[0],
         List.of(),
         () -> () -> {},
         new CallChains(),

@@ -3,13 +3,23 @@ package io.supervised.engine.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.Caller;
+import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.Delivery;
+import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.AllowList;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.References;
+import io.supervised.engine.core.NodeId;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -21,39 +31,64 @@ class IncomingCallTest {
   void a_failure_to_send_the_reply_is_not_reported_as_an_exception_of_the_method()
       throws Exception {
     Instance instance = new Answering();
-    Method method = IncomingCallTest.class.getDeclaredMethod("answer");
-
-    IncomingCall call = new IncomingCall(
-        new IncomingCall.CallRequest(
+    Queueing child = new Queueing();
+    NodeId self = new NodeId(new UUID(0, 1));
+    Codec codec = new Codec(
+        AllowList.of(List.of(), List.of()), getClass().getClassLoader(), 1_000, References.NONE);
+    IncomingCalls incoming = new IncomingCalls(
+        new FixedCluster(self, List.of(self), Map.of()),
+        new LocalCallContext(
+            name -> child, new CallChains(), codec, () -> 0, ContextPropagation.NONE),
+        (millis, task) -> {});
+    incoming.dispatch(
+        new Arrival(
+            self,
+            new CallId(1, 2),
             "child",
-            method,
-            false,
-            null,
-            () -> new IncomingCall.Invocation(method, new Object[0]),
+            MethodTable.key(Oracle.class),
+            MethodTable.key(Oracle.class.getMethod("answer")),
+            () -> new Object[0],
             1,
             List.of(),
-            called -> () -> {},
-            "child",
-            here -> new Caller(here, Optional.empty()),
-            () -> true,
-            () -> true,
+            List.of(),
             null),
-        new Failing(),
-        new CallChains(),
-        () -> 0);
+        new Failing());
+    Delivery call = child.queued.get(0);
+
     assertThatThrownBy(() -> call.perform(instance)).isInstanceOf(OutOfMemoryError.class);
     assertThat(answers).containsExactly("returned 42");
   }
 
-  int answer() {
-    return 42;
+  public static class Oracle {
+    public int answer() {
+      return 42;
+    }
   }
 
-  private final class Answering implements Instance {
+  private static final class Queueing implements Callee {
+    private final List<Delivery> queued = new ArrayList<>();
+
+    @Override
+    public SupervisedBean bean() {
+      return SupervisedBean.of("child", Oracle.class, InstanceFactory.of(Oracle::new));
+    }
+
+    @Override
+    public void enqueue(Delivery call) {
+      queued.add(call);
+    }
+
+    @Override
+    public boolean performNow(Delivery call) {
+      return false;
+    }
+  }
+
+  private static final class Answering implements Instance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) {
-      return answer();
+      return new Oracle().answer();
     }
 
     @Override

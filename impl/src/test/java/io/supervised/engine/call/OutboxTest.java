@@ -2,18 +2,23 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.base.wire.SendQueue;
+import io.supervised.engine.call.CallFrame.Bytes;
+import io.supervised.engine.call.CallFrame.Request;
+import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.core.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Calls to a child whose host does not have it yet. The tests advance the clock. */
@@ -21,6 +26,7 @@ class OutboxTest {
 
   private static final NodeId HOST = new NodeId(new UUID(0, 1));
 
+  private static final NodeId SELF = new NodeId(new UUID(0, 2));
   private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
   private static final Codec CODEC = new Codec(
@@ -30,8 +36,7 @@ class OutboxTest {
       References.NONE);
 
   private final RecordingTransport transport = new RecordingTransport();
-  private final Outbox outbox =
-      new Outbox("child", 100, transport, new AtomicLong()::incrementAndGet);
+  private final OutgoingCalls outbox = connect();
 
   @Test
   void after_a_refusal_one_call_probes_and_the_others_follow_its_reply() {
@@ -54,7 +59,7 @@ class OutboxTest {
     makeRefused("first", "second");
     for (int time = 0; time < 50; time++) {
       assertThat(transport.takeSent()).containsExactly("first");
-      outbox.refused(transport.last());
+      refuse(transport.last());
       transport.passTime();
     }
   }
@@ -62,17 +67,17 @@ class OutboxTest {
   @Test
   void a_one_way_call_waits_in_a_mailbox_indefinitely() {
     PendingCall call = addOneWay("first");
-    outbox.expire(HOUR);
+    outbox.expire("child", HOUR);
     assertThat(call.outcome()).isNotDone();
   }
 
   @Test
   void a_one_way_call_that_no_child_takes_ends_at_the_deadline() {
     PendingCall call = addOneWay("first");
-    outbox.refused(transport.last());
-    outbox.expire(999);
+    refuse(transport.last());
+    outbox.expire("child", 999);
     assertThat(call.outcome()).isNotDone();
-    outbox.expire(1_000);
+    outbox.expire("child", 1_000);
     assertThat(call.outcome()).isDone();
   }
 
@@ -80,15 +85,13 @@ class OutboxTest {
   void an_accepted_one_way_call_waits_for_the_next_activation_unless_that_fails_to_start() {
     PendingCall call = addOneWay("first");
     call.markAccepted();
-    outbox.refused(transport.last());
-    outbox.expire(HOUR);
+    refuse(transport.last());
+    outbox.expire("child", HOUR);
     assertThat(call.outcome()).isNotDone();
 
     transport.passTime();
-    outbox.recordStartFailure(
-        transport.last(), Optional.of(new StartFailure(false, "1", "broken")));
-    outbox.refused(transport.last());
-    outbox.expire(HOUR + 1_000);
+    outbox.refused(HOST, transport.last(), new StartFailure(false, "1", "broken").text());
+    outbox.expire("child", HOUR + 1_000);
     assertThat(call.outcome()).isDone();
   }
 
@@ -96,16 +99,39 @@ class OutboxTest {
   void a_one_way_call_that_is_never_answered_delays_the_refused_ones_for_a_minute() {
     PendingCall stuck = addOneWay("stuck");
     PendingCall next = addOneWay("next");
-    outbox.refused(transport.last());
+    refuse(transport.last());
     transport.takeSent();
-    outbox.expire(TimeUnit.SECONDS.toNanos(59));
+    outbox.expire("child", TimeUnit.SECONDS.toNanos(59));
     assertThat(stuck.outcome()).isNotDone();
 
-    outbox.expire(TimeUnit.SECONDS.toNanos(60));
+    outbox.expire("child", TimeUnit.SECONDS.toNanos(60));
     transport.passTime();
     assertThat(stuck.outcome()).isDone();
     assertThat(next.outcome()).isNotDone();
     assertThat(transport.takeSent()).containsExactly("next");
+  }
+
+  private OutgoingCalls connect() {
+    FixedCluster cluster = new FixedCluster(SELF, List.of(SELF, HOST), Map.of("child", HOST));
+    PeerSessions sessions =
+        new PeerSessions(cluster, to -> new SendQueue(transport, Runnable::run, to), () -> 0);
+    var unused = sessions.onFrame(
+        HOST.incarnation(), new Envelope(HOST, SELF, 1, 0, new CallFrame.Beacon(false)));
+    LocalCallContext local = new LocalCallContext(
+        child -> null, new CallChains(), CODEC, () -> 0, ContextPropagation.NONE);
+    return new OutgoingCalls(
+        cluster,
+        sessions,
+        new IncomingCalls(cluster, local, transport::schedule),
+        new CallOutcomes(CODEC, cluster),
+        transport::schedule,
+        new CallSweeper(transport::schedule, () -> false),
+        100,
+        () -> 0);
+  }
+
+  private void refuse(CallId id) {
+    outbox.refused(HOST, id, "");
   }
 
   private PendingCall addOneWay(String name) {
@@ -121,25 +147,18 @@ class OutboxTest {
     }
     List<CallId> sent = List.copyOf(transport.ids);
     transport.takeSent();
-    sent.forEach(outbox::refused);
+    sent.forEach(this::refuse);
     transport.passTime();
   }
 
   private static PendingCall call(String name) {
     CallPlan plan = new CallPlan(1, 1, null, false, false, false, true, KeyParameters.NONE);
     return new PendingCall(
-        "child",
-        plan,
-        CallArguments.of(CODEC, plan, new Object[] {name}),
-        0,
-        1_000,
-        List.of(),
-        List.of(),
-        null);
+        "child", plan, CODEC, new Object[] {name}, false, 0, 1_000, List.of(), List.of(), null);
   }
 
   /** Records sent calls and scheduled tasks. */
-  private static final class RecordingTransport implements CallTransport {
+  private static final class RecordingTransport implements FrameChannel {
 
     private final List<String> sent = new ArrayList<>();
     private final List<CallId> ids = new ArrayList<>();
@@ -161,42 +180,23 @@ class OutboxTest {
       due.forEach(Runnable::run);
     }
 
-    @Override
-    public NodeId hostOf(String child) {
-      return HOST;
-    }
-
-    @Override
-    public boolean send(NodeId host, CallId id, PendingCall call) {
-      ids.add(id);
-      return sent.add((String) call.arguments().values()[0]);
-    }
-
-    @Override
-    public void schedule(int millis, Runnable what) {
+    private void schedule(long millis, Runnable what) {
       later.add(what);
     }
 
     @Override
-    public void registerStream(long stream, Outbox outbox) {}
-
-    @Override
-    public void unregisterStream(long stream) {}
-
-    @Override
-    public void sendSettled(NodeId host, long stream) {}
-
-    @Override
-    public void removeOutbox(Outbox outbox) {}
-
-    @Override
-    public Outcome nodeLostOutcome(PendingCall call, NodeId host) {
-      return () -> "lost";
-    }
-
-    @Override
-    public Outcome timeoutOutcome(PendingCall call, @Nullable NodeId host) {
-      return () -> "late";
+    public boolean send(UUID to, byte[] frame) {
+      try {
+        if (FrameCodec.decode(frame, 0, frame.length).frame() instanceof Request request) {
+          Bytes name = request.arguments();
+          ids.add(request.id());
+          sent.add(String.valueOf(
+              CODEC.decode(name.array(), name.offset(), name.length(), "argument")[0]));
+        }
+        return true;
+      } catch (IOException malformed) {
+        throw new UncheckedIOException(malformed);
+      }
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.supervised.engine.call;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.wire.SendQueue;
@@ -38,7 +37,7 @@ class PeerSessionsTest {
   }
 
   private long numberOfNext() throws IOException {
-    sessions.send(requireNonNull(sessions.sessionTo(PEER)), new CallFrame.Beacon(false));
+    sessions.send(PEER, new CallFrame.Beacon(false));
     byte[] last = sent.get(sent.size() - 1);
     return FrameCodec.decode(last, 0, last.length).number();
   }

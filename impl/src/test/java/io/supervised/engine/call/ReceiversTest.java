@@ -7,7 +7,6 @@ import io.supervised.Receive;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.ledger.Receivers;
 import java.io.Serializable;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReceiversTest {
@@ -27,11 +26,10 @@ class ReceiversTest {
     void serializable(Serializable other) {}
   }
 
-  private final CallPlans plans = new CallPlans(List.of(Taking.class));
   private final Receivers receivers = Receivers.of(
       Taking.class,
       StubClass.of(Taking.class).methods(),
-      method -> plans.of(Taking.class, method).receives());
+      method -> CallPlan.of(Taking.class, Taking.class, method).receives());
 
   @Test
   void a_method_with_a_primitive_parameter_takes_its_box() {

@@ -250,7 +250,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
   /** Calls a method without parameters and does not wait; its outcome is added to {@code events}. */
   void begin(String method) {
     try {
-      running().enqueue(call(method, plan.bean().type().getDeclaredMethod(method)));
+      running().calls().enqueue(call(method, plan.bean().type().getDeclaredMethod(method)));
     } catch (NoSuchMethodException misspelt) {
       throw new AssertionError(misspelt);
     }

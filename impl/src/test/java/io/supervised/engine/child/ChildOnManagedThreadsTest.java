@@ -41,6 +41,7 @@ class ChildOnManagedThreadsTest {
       fixture.start();
       fixture
           .running()
+          .calls()
           .enqueue(fixture.call("before", ThreadReporter.class.getDeclaredMethod("where")));
       await()
           .atMost(SOON)
@@ -68,8 +69,10 @@ class ChildOnManagedThreadsTest {
     fixture.events.clear();
     fixture.start();
     LiveChild child = fixture.running();
-    child.enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("where")));
-    child.enqueue(fixture.call("beside", ThreadReporter.class.getDeclaredMethod("whereBeside")));
+    child.calls().enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("where")));
+    child
+        .calls()
+        .enqueue(fixture.call("beside", ThreadReporter.class.getDeclaredMethod("whereBeside")));
     child.schedule(Duration.ZERO, () -> fixture.events.add("timer " + threadPrefix()));
     for (String part : List.of("loop", "call", "beside", "timer")) {
       await()
@@ -88,6 +91,7 @@ class ChildOnManagedThreadsTest {
       startOnServer(fixture);
       fixture
           .running()
+          .calls()
           .enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("where")));
       await()
           .atMost(SOON)
@@ -107,6 +111,7 @@ class ChildOnManagedThreadsTest {
       startOnServer(fixture);
       fixture
           .running()
+          .calls()
           .enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("hang")));
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("hangs"));
       fixture.stop();

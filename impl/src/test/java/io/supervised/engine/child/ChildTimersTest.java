@@ -61,7 +61,7 @@ class ChildTimersTest {
     try (ChildFixture fixture = ChildFixture.of(Ticking.class, itself -> new Ticking(runs))) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.enqueue(fixture.call("hold", Ticking.class.getDeclaredMethod("hold")));
+      child.calls().enqueue(fixture.call("hold", Ticking.class.getDeclaredMethod("hold")));
       await()
           .atMost(SOON)
           .until(() -> fixture.events.stream().anyMatch(entry -> entry.startsWith("hold")));

@@ -41,7 +41,7 @@ class CrashRulesTest {
     try (ChildFixture fixture = ChildFixture.of(Throwing.class, itself -> new Throwing())) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
+      child.calls().performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
       assertThat(child.isActive()).isFalse();
       await()
           .atMost(SOON)
@@ -60,8 +60,8 @@ class CrashRulesTest {
         ChildFixture.of(Throwing.class, itself -> new Throwing(), KEEPS_ON_BAD_ARGUMENTS)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
-      child.performNow(fixture.call("next", Throwing.class.getDeclaredMethod("well")));
+      child.calls().performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
+      child.calls().performNow(fixture.call("next", Throwing.class.getDeclaredMethod("well")));
       assertThat(fixture.events).hasSize(3).endsWith("next: well");
       assertThat(child.isActive()).isTrue();
     }
@@ -81,11 +81,14 @@ class CrashRulesTest {
     try (ChildFixture fixture = ChildFixture.of(Caller.class, Caller::new)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.performNow(
-          inChain(fixture, fixture.call("passes", Caller.class.getDeclaredMethod("passes"))));
+      child
+          .calls()
+          .performNow(
+              inChain(fixture, fixture.call("passes", Caller.class.getDeclaredMethod("passes"))));
       assertThat(child.isActive()).isTrue();
-      child.performNow(
-          inChain(fixture, fixture.call("own", Caller.class.getDeclaredMethod("own"))));
+      child
+          .calls()
+          .performNow(inChain(fixture, fixture.call("own", Caller.class.getDeclaredMethod("own"))));
       fixture.awaitEvents(
           "started",
           "passes: IllegalStateException",
@@ -120,9 +123,9 @@ class CrashRulesTest {
     try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.enqueue(fixture.call("first", Slow.class.getDeclaredMethod("crash")));
+      child.calls().enqueue(fixture.call("first", Slow.class.getDeclaredMethod("crash")));
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("begun"));
-      child.enqueue(fixture.call("second", Slow.class.getDeclaredMethod("crash")));
+      child.calls().enqueue(fixture.call("second", Slow.class.getDeclaredMethod("crash")));
       fixture.release.countDown();
       await()
           .atMost(SOON)
@@ -136,9 +139,9 @@ class CrashRulesTest {
     try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.enqueue(fixture.call("long", Slow.class.getDeclaredMethod("hold")));
+      child.calls().enqueue(fixture.call("long", Slow.class.getDeclaredMethod("hold")));
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("waiting"));
-      child.performNow(fixture.call("crash", Slow.class.getDeclaredMethod("crashBeside")));
+      child.calls().performNow(fixture.call("crash", Slow.class.getDeclaredMethod("crashBeside")));
       fixture.stop();
       fixture.release.countDown();
       await()
@@ -160,7 +163,10 @@ class CrashRulesTest {
   void a_crash_stops_the_work_loop() throws Exception {
     try (ChildFixture fixture = ChildFixture.of(Looping.class, Looping::new)) {
       fixture.start();
-      fixture.running().performNow(fixture.call("call", Looping.class.getDeclaredMethod("crash")));
+      fixture
+          .running()
+          .calls()
+          .performNow(fixture.call("call", Looping.class.getDeclaredMethod("crash")));
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(fixture.events).endsWith("destroyed", "crashed"));

@@ -23,7 +23,9 @@ class LiveChildTest {
       fixture.start();
       LiveChild child = fixture.running();
       assertThat(child.isActive()).isTrue();
-      assertThat(child.performNow(fixture.call("call", Quiet.class.getDeclaredMethod("answer"))))
+      assertThat(child
+              .calls()
+              .performNow(fixture.call("call", Quiet.class.getDeclaredMethod("answer"))))
           .isTrue();
       fixture.stop();
       fixture.awaitEvents("started", "call: 42", "destroyed", "ended as asked");
@@ -64,7 +66,7 @@ class LiveChildTest {
       fixture.start();
       LiveChild child = fixture.running();
       fixture.stop();
-      child.enqueue(fixture.call("call", answer));
+      child.calls().enqueue(fixture.call("call", answer));
       await()
           .atMost(SOON)
           .untilAsserted(() ->
@@ -80,7 +82,7 @@ class LiveChildTest {
       LiveChild child = fixture.running();
       fixture.permitted.set(false);
       assertThat(child.isActive()).isFalse();
-      child.performNow(fixture.call("call", answer));
+      child.calls().performNow(fixture.call("call", answer));
       assertThat(fixture.events).containsExactly("started", "call: NO_LEASE");
     }
   }
@@ -140,9 +142,9 @@ class LiveChildTest {
     try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.enqueue(fixture.call("first", slow));
+      child.calls().enqueue(fixture.call("first", slow));
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("call begins"));
-      child.enqueue(fixture.call("second", slow));
+      child.calls().enqueue(fixture.call("second", slow));
       fixture.stop();
       await()
           .atMost(SOON)
@@ -165,8 +167,8 @@ class LiveChildTest {
     try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.enqueue(fixture.outOfMemoryCall());
-      child.enqueue(fixture.call("next", answer));
+      child.calls().enqueue(fixture.outOfMemoryCall());
+      child.calls().enqueue(fixture.call("next", answer));
       fixture.awaitEvents("started", "next: 42");
     }
   }
@@ -177,9 +179,9 @@ class LiveChildTest {
     try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.enqueue(fixture.call("first", slow));
+      child.calls().enqueue(fixture.call("first", slow));
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("call begins"));
-      assertThat(child.performNow(fixture.call("second", slow))).isFalse();
+      assertThat(child.calls().performNow(fixture.call("second", slow))).isFalse();
       fixture.release.countDown();
       fixture.awaitEvents("started", "call begins", "call ends", "first: null");
     }

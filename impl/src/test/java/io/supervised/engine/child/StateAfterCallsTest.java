@@ -78,7 +78,7 @@ class StateAfterCallsTest {
     LiveChild child = fixture.running();
     Delivery call = fixture.call("add", Counting.class.getDeclaredMethod("add"));
     Thread caller =
-        new Thread(() -> child.performNow(call)); // a caller thread is never interrupted
+        new Thread(() -> child.calls().performNow(call)); // a caller thread is never interrupted
     caller.start();
     fixture.awaitEvents("started", "kept");
     fixture.stop();

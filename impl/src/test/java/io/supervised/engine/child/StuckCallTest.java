@@ -70,7 +70,7 @@ class StuckCallTest {
       throws Exception {
     try (ChildFixture fixture = ChildFixture.of(Interruptible.class, Interruptible::new)) {
       LiveChild child = startBlockedCall(fixture);
-      child.enqueue(fixture.call("second", Interruptible.class.getDeclaredMethod("work")));
+      child.calls().enqueue(fixture.call("second", Interruptible.class.getDeclaredMethod("work")));
       fixture.checkStuckCalls(new StuckCallLimits(NEVER, AT_ONCE));
       await()
           .atMost(SOON)
@@ -147,7 +147,7 @@ class StuckCallTest {
   private static LiveChild startBlockedCall(ChildFixture fixture) throws Exception {
     fixture.start();
     LiveChild child = fixture.running();
-    child.enqueue(fixture.call("call", child.bean().type().getDeclaredMethod("work")));
+    child.calls().enqueue(fixture.call("call", child.bean().type().getDeclaredMethod("work")));
     await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("begun"));
     return child;
   }

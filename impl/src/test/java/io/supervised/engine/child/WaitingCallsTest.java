@@ -20,7 +20,7 @@ class WaitingCallsTest {
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).hasSize(8));
       assertThat(fixture.events)
           .containsSubsequence("crashed", "started", "first: 1", "second: 2", "third: 3");
-      assertThat(fixture.callee()).isSameAs(fixture.running());
+      assertThat(fixture.callee()).isSameAs(fixture.running().calls());
     }
   }
 
@@ -48,8 +48,8 @@ class WaitingCallsTest {
     fixture.start();
     fixture.begin("fail");
     LiveChild child = fixture.running();
-    child.enqueue(transferableCall(fixture, "first"));
-    child.enqueue(transferableCall(fixture, "second"));
+    child.calls().enqueue(transferableCall(fixture, "first"));
+    child.calls().enqueue(transferableCall(fixture, "second"));
     fixture.release.countDown();
     fixture.awaitEvents("started", "fail: NumberFormatException", "destroyed", "crashed");
     return fixture;

@@ -26,7 +26,7 @@ public final class SendQueue {
   private final UUID to;
   private final Deque<byte[]> frames = new ArrayDeque<>();
   private final Runnable flush = this::flush;
-  private long bytes;
+  private volatile long bytes; // written under the lock, which a send may hold for long
   private boolean draining;
 
   /**
@@ -60,7 +60,7 @@ public final class SendQueue {
   }
 
   /** Whether the queue is so full that frames that can be retried should not be added. */
-  public synchronized boolean isFull() {
+  public boolean isFull() {
     return bytes > MAX_BYTES;
   }
 
@@ -130,7 +130,7 @@ public final class SendQueue {
     return draining ? nextMessage() : null;
   }
 
-  private byte[] nextMessage() {
+  private synchronized byte[] nextMessage() {
     int count = 0;
     int size = 1;
     for (byte[] frame : frames) {
