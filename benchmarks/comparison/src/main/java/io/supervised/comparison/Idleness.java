@@ -9,7 +9,8 @@ final class Idleness implements Row {
   private static final int FEW = 500;
   private static final int COUNTERS = 50_000;
   private static final long SETTLING_SECONDS = 60;
-  private static final long SECONDS = 10;
+  private static final long SECONDS = 30;
+  private static final int NODES = 3;
 
   @Override
   public String name() {
@@ -23,6 +24,11 @@ final class Idleness implements Row {
 
   @Override
   public void measure(Product product, Figures figures) throws Exception {
+    try (Cluster cluster = new Cluster(product, NODES)) {
+      cluster.create(0, FEW);
+      figures.add(
+          "CPU time of one of 3 nodes with 500, % of a core", percentAtRest(cluster) / NODES);
+    }
     try (Cluster cluster = new Cluster(product, 1)) {
       cluster.create(0, FEW);
       long before = cluster.first().number("heap");
@@ -30,12 +36,15 @@ final class Idleness implements Row {
       figures.add(
           "heap of a counter, bytes",
           (double) (cluster.first().number("heap") - before) / COUNTERS);
-      TimeUnit.SECONDS.sleep(SETTLING_SECONDS); // the JIT compiler still works
-      long processor = cluster.processorNanos();
-      TimeUnit.SECONDS.sleep(SECONDS);
-      figures.add(
-          "CPU time of a node with 50,000, % of a core",
-          (cluster.processorNanos() - processor) / 1e7 / SECONDS);
+      figures.add("CPU time of a node with 50,000, % of a core", percentAtRest(cluster));
     }
+  }
+
+  /** The CPU time of all nodes, in percent of a core. */
+  private static double percentAtRest(Cluster cluster) throws Exception {
+    TimeUnit.SECONDS.sleep(SETTLING_SECONDS); // the JIT compiler still works
+    long processor = cluster.processorNanos();
+    TimeUnit.SECONDS.sleep(SECONDS);
+    return (cluster.processorNanos() - processor) / 1e7 / SECONDS;
   }
 }

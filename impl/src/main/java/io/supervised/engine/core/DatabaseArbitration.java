@@ -41,15 +41,17 @@ final class DatabaseArbitration {
   }
 
   static Step tick(State state) {
+    return isDue(state) ? heartbeat(state) : Step.of(state);
+  }
+
+  static boolean isDue(State state) {
     ClusterHosts hosts = state.config().hosts();
     if (!hosts.hasDatabase() || state.status() == State.MemberStatus.GONE) {
-      return Step.of(state);
+      return false;
     }
     boolean urgent = !state.hasQuorum() || state.isVoter(state.id());
     long interval = urgent ? state.timing().lease() / 3 : hosts.claimMillis() / 6;
-    return state.mono() - state.nodeTable().sentAt() >= interval
-        ? heartbeat(state)
-        : Step.of(state);
+    return state.mono() - state.nodeTable().sentAt() >= interval;
   }
 
   private static Step heartbeat(State state) {

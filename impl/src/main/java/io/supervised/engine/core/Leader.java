@@ -141,6 +141,15 @@ final class Leader {
     return missing;
   }
 
+  static boolean isDue(State state) {
+    return isResendDue(state) || state.assignment().moves().hasFreed(state.mono());
+  }
+
+  private static boolean isResendDue(State state) {
+    return state.leads()
+        && state.mono() - state.assignment().lastSent() >= state.timing().retry();
+  }
+
   /** Resends unanswered messages, and continues to assign if another move is allowed. */
   static Step tick(State state) {
     return resend(state)
@@ -149,9 +158,7 @@ final class Leader {
 
   private static Step resend(State state) {
     EpochRecord epoch = state.epoch();
-    if (epoch == null
-        || !state.leads()
-        || state.mono() - state.assignment().lastSent() < state.timing().retry()) {
+    if (epoch == null || !isResendDue(state)) {
       return Step.of(state);
     }
     State now = state.with(state.assignment().withLastSent(state.mono()));

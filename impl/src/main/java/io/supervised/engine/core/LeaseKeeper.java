@@ -66,10 +66,12 @@ final class LeaseKeeper {
         : state.mono();
   }
 
+  static boolean isDue(State state) {
+    return state.mono() - state.lease().lastRequested() >= state.timing().renewEvery();
+  }
+
   static Step tick(State state) {
-    return state.mono() - state.lease().lastRequested() >= state.timing().renewEvery()
-        ? requestRenewal(state)
-        : Step.of(state);
+    return isDue(state) ? requestRenewal(state) : Step.of(state);
   }
 
   static Step requestRenewal(State state) {

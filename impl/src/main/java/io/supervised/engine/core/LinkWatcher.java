@@ -67,6 +67,34 @@ public final class LinkWatcher {
     return nodes;
   }
 
+  /** False if no report is due, no node asks for admission, and no link is or was last reported as broken. */
+  static boolean isDue(State state) {
+    if (!state.watchesLinks()) {
+      return false;
+    }
+    for (Member member : state.members()) {
+      if (!reaches(state, member) || isNewCandidate(state, member)) {
+        return true;
+      }
+    }
+    for (Report report : state.links().byNode().values()) {
+      if (!report.links().missing().isEmpty() || !report.links().candidates().isEmpty()) {
+        return true;
+      }
+    }
+    return isReportDue(state)
+        || !state.links().byNode().containsKey(state.id())
+        || (!state.peers().candidates().isEmpty()
+            && !MembershipWatcher.joiners(state).isEmpty());
+  }
+
+  /** A report accompanies each renewal, so that both wake the threads of the sender and the receiver only once. */
+  private static boolean isReportDue(State state) {
+    long sentAt = state.links().sentAt();
+    return sentAt < state.lease().lastRequested()
+        || state.mono() - sentAt >= state.timing().renewEvery();
+  }
+
   static Step tick(State state) {
     return state.status() == MemberStatus.MEMBER && state.watchesLinks()
         ? report(state).then(LinkWatcher::evict)
@@ -90,7 +118,7 @@ public final class LinkWatcher {
     boolean changed = last == null
         || !last.links().hasSameNodes(report)
         || nodes.stream().anyMatch(node -> isNewCandidate(state, node));
-    if (!changed && state.mono() - links.sentAt() < state.timing().renewEvery()) {
+    if (!changed && !isReportDue(state)) {
       return Step.of(state);
     }
     State reported = state.with(links

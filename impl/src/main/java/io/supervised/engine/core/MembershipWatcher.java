@@ -113,6 +113,14 @@ final class MembershipWatcher {
         state.mono() - timing.silentAfter() + 2 * timing.renewEvery());
   }
 
+  /** Whether a ballot is in progress or needed. */
+  static boolean isDue(State state) {
+    EpochRecord epoch = state.epoch();
+    return epoch != null
+        && state.isVoter(state.id())
+        && (state.proposer().ballot() != null || state.mono() >= neededSince(state, epoch));
+  }
+
   /** Begins a ballot if one is needed and it is this node's turn. */
   static Step tick(State state) {
     EpochRecord epoch = state.epoch();

@@ -14,12 +14,15 @@ final class PartitionMerge {
 
   private PartitionMerge() {}
 
+  static boolean isDue(State state) {
+    return state.config().available()
+        && state.leads()
+        && state.mono() - state.proposer().lastSeekSent() >= state.timing().renewEvery();
+  }
+
   static Step tick(State state) {
     EpochRecord epoch = state.epoch();
-    if (epoch == null
-        || !state.config().available()
-        || !state.leads()
-        || state.mono() - state.proposer().lastSeekSent() < state.timing().renewEvery()) {
+    if (epoch == null || !isDue(state)) {
       return Step.of(state);
     }
     List<Effect> effects = new ArrayList<>();

@@ -71,6 +71,23 @@ public final class Protocol {
         .then(LeaseKeeper::regain));
   }
 
+  /**
+   * False only if a {@link Tick} at the time of this state would change nothing, so that a node at rest can omit it. Every rule of {@link #tick} that
+   * can act on a member with a lease needs a condition here.
+   */
+  public static boolean isTickDue(State state) {
+    return state.status() != MemberStatus.MEMBER
+        || !state.mayRunFor(0)
+        || state.heldSegments().leaving()
+        || state.draining()
+        || LeaseKeeper.isDue(state)
+        || MembershipWatcher.isDue(state)
+        || Leader.isDue(state)
+        || PartitionMerge.isDue(state)
+        || LinkWatcher.isDue(state)
+        || DatabaseArbitration.isDue(state);
+  }
+
   /** Immediately delivers the messages that the node sends to itself. */
   private static Step withinNode(Step step) {
     if (!sendsToItself(step)) {

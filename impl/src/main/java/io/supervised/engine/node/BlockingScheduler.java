@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 
 /** Runs the periodic tasks that may block or scan. Each running task has its own thread, so none delays another. Thread-safe. */
 final class BlockingScheduler implements Scheduler, AutoCloseable {
@@ -28,8 +29,17 @@ final class BlockingScheduler implements Scheduler, AutoCloseable {
     timer.after(millis, () -> start(task, () -> after(RETRY_MILLIS, task)));
   }
 
-  /** As {@link TaskTimer#every}; a turn is skipped while the previous one runs. */
+  /** As {@link TaskTimer#every(Duration, Runnable)}; a turn is skipped while the previous one runs. */
   void every(Duration period, Runnable task) {
+    timer.every(period, oneAtATime(task));
+  }
+
+  /** As {@link TaskTimer#every(Duration, Duration, BooleanSupplier, Runnable)}. */
+  void every(Duration busyPeriod, Duration restingPeriod, BooleanSupplier busy, Runnable task) {
+    timer.every(busyPeriod, restingPeriod, busy, oneAtATime(task));
+  }
+
+  private Runnable oneAtATime(Runnable task) {
     Semaphore idle = new Semaphore(1);
     Runnable turn = () -> {
       try {
@@ -38,11 +48,11 @@ final class BlockingScheduler implements Scheduler, AutoCloseable {
         idle.release();
       }
     };
-    timer.every(period, () -> {
+    return () -> {
       if (idle.tryAcquire()) {
         start(turn, idle::release);
       }
-    });
+    };
   }
 
   private void start(Runnable task, Runnable withoutThread) {

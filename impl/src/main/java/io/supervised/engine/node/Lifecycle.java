@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +33,9 @@ public final class Lifecycle {
     /** The life socket closes last, because the other nodes take that as proof that this node runs no child. */
     CONNECTIONS
   }
+
+  /** The period of a frequent task while it has nothing to watch. */
+  static final Duration RESTING_PERIOD = Duration.ofMillis(500);
 
   /** Runs short tasks, including the timers of all children. */
   final TaskTimer timer;
@@ -57,6 +61,11 @@ public final class Lifecycle {
   /** Repeats a task from the join on. It must neither block nor take longer with more children. */
   public void every(Duration period, Runnable task) {
     onJoin(() -> timer.every(period, task));
+  }
+
+  /** As {@link #every}, but only at the {@link #RESTING_PERIOD} unless {@code busy} holds. */
+  void everyWhile(BooleanSupplier busy, Duration period, Runnable task) {
+    onJoin(() -> timer.every(period, RESTING_PERIOD, busy, task));
   }
 
   /** Repeats a task that may block or scan, from the join on. */

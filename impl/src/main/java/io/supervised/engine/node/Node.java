@@ -12,6 +12,8 @@ import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.Input.Rebalance;
 import io.supervised.engine.core.Input.Tick;
+import io.supervised.engine.core.Protocol;
+import io.supervised.engine.core.SegmentRoutes;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.Lifecycle.Stage;
 import io.supervised.engine.node.log.EngineLog;
@@ -56,6 +58,12 @@ public final class Node {
   /** Runs only the tick that renews the lease, so that no scan and no child's timer can delay it. */
   private final TaskTimer leaseTimer;
 
+  /** The last that the event loop has seen; confined to it. */
+  private @Nullable SegmentRoutes routes;
+
+  private boolean leading;
+  private volatile boolean started;
+
   private Node(NodeWiring parts, StartProgress progress) {
     this.progress = progress;
     this.monitor = new NodeMonitor(parts);
@@ -65,7 +73,8 @@ public final class Node {
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);
-    parts.lifecycle.every(PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
+    parts.lifecycle.everyWhile(
+        () -> parts.loop.state().leads(), PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
   }
 
   /** Binds the node's ports and connects to the other nodes, without becoming a member. If it throws, nothing is left open. */
@@ -185,7 +194,7 @@ public final class Node {
         new EffectPerformer(parts, monitor, joined),
         this::onState,
         "supervised-" + parts.name + "-loop");
-    leaseTimer.every(
+    leaseTimer.withFixedDelay(
         parts.configuration.ownership().lease().dividedBy(TICKS_PER_LEASE), this::tick);
     parts.connections.network().open();
     parts.tieBreaker.startChecks();
@@ -199,6 +208,7 @@ public final class Node {
       progress.begin("waiting for the routing table");
       awaitPlacement();
       progress.close();
+      started = true;
       parts.lifecycle.start();
       parts.watch.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
     } catch (StartupException explained) {
@@ -213,6 +223,15 @@ public final class Node {
     grid.onState(state);
     parts.knownNodes.update(state);
     parts.routeHistory.update(state);
+    boolean promoted = state.leads() && !leading;
+    leading = state.leads();
+    if (promoted) {
+      parts.connections.cluster().replicas().ifPresent(ReplicaManager::onLeadership);
+    }
+    if ((promoted || !state.routes().equals(routes)) && started) {
+      pollPlacementGroups();
+    }
+    routes = state.routes();
     // without a history too, departures must be tracked to distinguish a shutdown from a failure
     parts.historySync.ifPresentOrElse(
         historySync -> historySync.onState(state),
@@ -234,7 +253,10 @@ public final class Node {
     }
   }
 
-  /** Polls the placement groups, because change notifications are unreliable when partitions of the data grid merge. */
+  /**
+   * Polls the placement groups, because change notifications are unreliable when partitions of the data grid merge. The leader does so often, because
+   * the first start in a new group waits for its grants. These change the routes, upon which the other members poll.
+   */
   private void pollPlacementGroups() {
     parts.segments.poll(RegistryKey.GROUPS, this::updatePlacementGroups);
   }
@@ -251,7 +273,9 @@ public final class Node {
         .tick()
         .ifPresent(pause -> parts.historySync.ifPresent(historySync -> historySync.paused(pause)));
     parts.connections.network().setSearching(!parts.loop.state().hasQuorum());
-    parts.loop.post(new Tick());
+    if (Protocol.isTickDue(parts.loop.stateNow())) {
+      parts.loop.post(new Tick());
+    }
   }
 
   /** Stops the children, releases their segments, leaves the membership, and then closes the remaining resources. */

@@ -359,7 +359,7 @@ public final class NodeWiring {
     BeanComparison beans = new BeanComparison(configuration.cluster().name());
     StrayChildMover strays =
         new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
-    lifecycle.every(BEAN_CHECK_INTERVAL, () -> {
+    lifecycle.everyWhile(strays::beansDiffer, BEAN_CHECK_INTERVAL, () -> {
       beans.check(loop.state());
       strays.check(
           move -> segments.forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
@@ -378,7 +378,12 @@ public final class NodeWiring {
     if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
       lifecycle.onJoin(() -> {
         SharedSignal signal = registry.signal("memory");
-        lifecycle.blocking.every(MemoryGuard.INTERVAL, () -> memory.check(signal));
+        HeapActivity heap = HeapActivity.ofThisJvm();
+        lifecycle.blocking.every(
+            MemoryGuard.INTERVAL,
+            Lifecycle.RESTING_PERIOD,
+            () -> heap.isRecent() || memory.refusal().isPresent(),
+            () -> memory.check(signal));
       });
     }
     return memory;
@@ -402,6 +407,7 @@ public final class NodeWiring {
     segments.setPassivation(due::index);
     host.deliveries().includeParked(due::parked);
     host.deliveries().onAdvance(due::check);
+    lifecycle.onJoin(due::start);
     lifecycle.every(DueWakeup.INTERVAL, due::check);
 
     if (onDemand.mayEnd()) {

@@ -18,7 +18,7 @@ final class StartProgress implements AutoCloseable {
       () -> "checking its databases and connecting to the other nodes";
 
   StartProgress(String cluster) {
-    timer.every(INTERVAL, () -> {
+    timer.withFixedDelay(INTERVAL, () -> {
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
       EngineLog.LOG.starting(cluster, Duration.ofSeconds(seconds), step.get());
     });

@@ -69,6 +69,24 @@ class LeaseTest {
     }
   }
 
+  @Test
+  void a_member_at_rest_needs_few_ticks_and_one_as_soon_as_its_wall_clock_passes_the_lease() {
+    world.heal();
+    pass(5_000);
+    int due = 0;
+    for (int step = 0; step < 1_000; step++) {
+      pass(1);
+      due += Protocol.isTickDue(state()) ? 1 : 0;
+    }
+    assertThat(due).isBetween(1, 500);
+
+    while (Protocol.isTickDue(state())) {
+      pass(1);
+    }
+    Time resumed = state().now().plus(0, state().timing().lease());
+    assertThat(Protocol.isTickDue(state().at(resumed))).isTrue();
+  }
+
   private static World world(NetworkConditions conditions) {
     return world(2, 2, conditions);
   }

@@ -364,11 +364,33 @@ final class SimulatedProcess {
     if (world.tracing() && !(event instanceof Input.Tick)) {
       world.trace(this + " < " + event);
     }
-    perform(Protocol.step(state, new Input(time(), event)));
+    Time now = time();
+    Step step = Protocol.step(state, new Input(now, event));
+    if (event instanceof Input.Tick && !Protocol.isTickDue(state.at(now)) && !isIdle(step)) {
+      throw new AssertionError(this + " would have omitted a tick that acts: " + step.effects());
+    }
+    perform(step);
     if (alive && state.status() == MemberStatus.GONE) {
       world.database.remove(this);
       world.kill(host, "it has left");
     }
+  }
+
+  private boolean isIdle(Step step) {
+    return step.effects().isEmpty() && timedParts(step.state()).equals(timedParts(state));
+  }
+
+  /** The parts of a state that a tick can change. */
+  private static List<Object> timedParts(State state) {
+    return List.of(
+        state.status(),
+        state.lease(),
+        state.proposer(),
+        state.voterState(),
+        state.assignment(),
+        state.acceptingMembers(),
+        state.links(),
+        state.nodeTable());
   }
 
   private void perform(Step step) {

@@ -66,6 +66,37 @@ class LifecycleTest {
   }
 
   @Test
+  void a_task_runs_often_only_while_it_is_busy() {
+    AtomicInteger runs = new AtomicInteger();
+    AtomicInteger others = new AtomicInteger();
+    lifecycle.timer.every(OFTEN, Duration.ofDays(1), () -> runs.get() < 5, runs::incrementAndGet);
+    lifecycle.timer.every(OFTEN, () -> others.addAndGet(runs.get() / 5));
+
+    await().atMost(SOON).until(() -> others.get() > 20);
+    assertThat(runs).hasValue(5);
+  }
+
+  @Test
+  void a_resting_task_resumes_even_after_its_condition_has_failed() {
+    AtomicInteger conditions = new AtomicInteger();
+    LogCapture log = new LogCapture();
+    try {
+      lifecycle.timer.every(
+          OFTEN,
+          OFTEN.multipliedBy(5),
+          () -> {
+            countAndFail(conditions);
+            return false;
+          },
+          () -> {});
+
+      await().atMost(SOON).until(() -> conditions.get() > 5);
+    } finally {
+      log.close();
+    }
+  }
+
+  @Test
   void components_stop_by_stage_and_then_in_the_order_of_registration() {
     List<String> stopped = new ArrayList<>();
     lifecycle.onStop(Lifecycle.Stage.CONNECTIONS, () -> stopped.add("socket"));

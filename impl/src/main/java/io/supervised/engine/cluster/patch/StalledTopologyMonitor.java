@@ -35,7 +35,8 @@ public final class StalledTopologyMonitor implements Runnable {
             new StalledTopologyMonitor(cache, membership),
             CHECK_MILLIS,
             CHECK_MILLIS,
-            TimeUnit.MILLISECONDS);
+            TimeUnit.MILLISECONDS,
+            false); // the check does not block, so it needs no thread of the pool
   }
 
   @Override
@@ -48,7 +49,7 @@ public final class StalledTopologyMonitor implements Runnable {
     checks = outdated && view == transport.getViewId() ? checks + 1 : 0;
     view = transport.getViewId();
     if (checks >= STALLED_AFTER_CHECKS) {
-      membership.repeatView();
+      membership.getTransport().getTimer().execute(membership::repeatView);
     }
   }
 }

@@ -253,17 +253,24 @@ final class Peer {
     return open != null && open.node().equals(node);
   }
 
-  /** Starts a connection attempt if one is due. */
-  void dialIfDue(boolean searching, boolean idle) {
+  /** Starts a connection attempt if one is due. Returns the milliseconds until the next can be due, unless a connection is made or lost. */
+  long dialIfDue(boolean searching, boolean idle) {
     long now = System.nanoTime();
     boolean due;
+    long wait;
     synchronized (this) {
       due = TimeUnit.NANOSECONDS.toMillis(now - lastAttempt) >= backoffMillis(searching)
           && (connection == null || ((searching || !idle) && staleDetector.isStale(now)));
+      wait = backoffMillis(searching) - TimeUnit.NANOSECONDS.toMillis(now - lastAttempt);
+      if (connection != null) {
+        long untilStale = TimeUnit.NANOSECONDS.toMillis(staleDetector.untilStale(now)) + 1;
+        wait = idle && !searching ? Long.MAX_VALUE : Math.max(wait, untilStale);
+      }
     }
     if (due) {
       dial();
     }
+    return wait;
   }
 
   /** A member rarely tries a vacant address, because a node that starts there connects by itself. */

@@ -18,13 +18,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a node's control connections. Each node keeps one outbound connection to every other, and is notified immediately when
@@ -50,12 +51,14 @@ public final class PeerNetwork implements AutoCloseable {
   private final AtomicBoolean lookingUp = new AtomicBoolean();
   private final ExecutorService serving;
   private final ExecutorService dialling;
-  private final ScheduledExecutorService scheduler;
+  private final ScheduledThreadPoolExecutor scheduler;
   private volatile NodeId self;
   private volatile boolean searching = true;
   private volatile boolean silent;
   private volatile Set<Address> idle = Set.of();
   private volatile boolean closed;
+  private final Object pacing = new Object();
+  private @Nullable Future<?> nextCheck; // guarded by pacing
 
   /**
    * Binds the life socket. Except for inquiries, no connection is answered or initiated before {@link #open}.
@@ -69,7 +72,8 @@ public final class PeerNetwork implements AutoCloseable {
     this.serving = Executors.newCachedThreadPool(threads("from-"));
     this.lifeSocket = new LifeSocket(options, this::hello, new InboundHandler(), serving);
     this.dialling = Executors.newCachedThreadPool(threads("dial-"));
-    this.scheduler = Executors.newSingleThreadScheduledExecutor(threads("pace-"));
+    this.scheduler = new ScheduledThreadPoolExecutor(1, threads("pace-"));
+    scheduler.setRemoveOnCancelPolicy(true);
     options.addresses().forEach(this::add);
   }
 
@@ -107,7 +111,7 @@ public final class PeerNetwork implements AutoCloseable {
     }
     lifeSocket.open();
     peers.values().forEach(Peer::dial);
-    every(options.searchMillis(), this::dialDuePeers);
+    checkPeersIn(options.searchMillis());
     if (options.learnsAddresses()) {
       dial(this::lookUp);
       every(LOOK_UP_MILLIS, () -> dial(this::lookUp));
@@ -208,13 +212,45 @@ public final class PeerNetwork implements AutoCloseable {
     events.addressesChanged(knownAddresses());
   }
 
-  /** Never throws: a task that has thrown would not be run again. */
+  /** Replaces the pending check. */
+  private void checkPeersIn(long millis) {
+    synchronized (pacing) {
+      try {
+        Future<?> replaced = nextCheck;
+        // periodic, so that the checks go on if one fails to schedule the next
+        nextCheck = scheduler.scheduleWithFixedDelay(
+            this::dialDuePeers, millis, options.searchMillis(), TimeUnit.MILLISECONDS);
+        if (replaced != null) {
+          replaced.cancel(false);
+        }
+      } catch (RejectedExecutionException ending) {
+        PeerLog.LOG.trace("not dialled", ending);
+      }
+    }
+  }
+
+  /**
+   * Checks again when the next attempt can be due. An attempt that begins in between is not repeated within the timeout, which therefore bounds the
+   * pause. Never throws: a task that has thrown would not be run again.
+   */
   private void dialDuePeers() {
+    boolean often = searching;
+    Set<Address> quiet = idle;
+    long pause = often ? 0 : options.timeoutMillis();
     for (Map.Entry<Address, Peer> each : peers.entrySet()) {
       try {
-        each.getValue().dialIfDue(searching, idle.contains(each.getKey()));
+        pause = Math.min(pause, each.getValue().dialIfDue(often, quiet.contains(each.getKey())));
       } catch (RuntimeException | Error failed) {
         PeerLog.LOG.dialFailed(each.getKey(), failed);
+      }
+    }
+    synchronized (pacing) {
+      if (pause > options.searchMillis() && !searching && quiet.equals(idle)) {
+        try {
+          checkPeersIn(pause);
+        } catch (OutOfMemoryError notScheduled) {
+          // the present schedule continues
+        }
       }
     }
   }
@@ -226,12 +262,20 @@ public final class PeerNetwork implements AutoCloseable {
 
   /** Sets whether to try vacant addresses often, as a node does while it looks for a cluster. */
   public void setSearching(boolean often) {
+    boolean begins = often && !searching;
     searching = often;
+    if (begins && open.get()) {
+      checkPeersIn(0);
+    }
   }
 
   /** These members exchange no heartbeats with this node, so their silence is no reason to reconnect. */
   public void expectSilence(Set<Address> members) {
+    boolean expectsMore = !members.containsAll(idle);
     idle = Set.copyOf(members);
+    if (expectsMore && open.get()) {
+      checkPeersIn(0);
+    }
   }
 
   /** Switches to a new incarnation, and re-establishes all connections so that every peer learns of it. */

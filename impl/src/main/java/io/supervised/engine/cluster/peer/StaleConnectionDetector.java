@@ -44,4 +44,9 @@ final class StaleConnectionDetector {
   boolean isStale(long now) {
     return now - lastSeen > timeout * 3 / 2 || lastInboundAt - connectedAt > timeout * 3;
   }
+
+  /** How long the connection is not stale even if nothing more arrives. */
+  long untilStale(long now) {
+    return isStale(now) ? 0 : lastSeen + timeout * 3 / 2 - now;
+  }
 }

@@ -13,6 +13,7 @@ import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.log.RegistryLog;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link ReplicaRound} for each view and epoch while this node is the leader, and when an operator accepts a loss. Thread-safe. */
@@ -27,6 +28,7 @@ final class ReplicaCoordinator {
   private final LocalReplica local;
   private final ReplicaChannel channel;
   private final Thread thread;
+  private final Semaphore needed = new Semaphore(0);
   private volatile Set<Integer> expendable = Set.of();
 
   // used by the thread alone
@@ -50,16 +52,26 @@ final class ReplicaCoordinator {
     thread.interrupt();
   }
 
+  /** Ends the wait of a node that had no reason to run rounds. */
+  void wake() {
+    needed.release();
+  }
+
   private void run() {
     try {
       while (!local.isLeaving()) {
         boolean busy = false;
+        boolean responsible = context.state().get().leads() || !expendable.isEmpty();
         try {
           busy = attemptIfDue();
         } catch (RuntimeException | Error failed) { // without rounds, no write is acknowledged
           RegistryLog.REPLICA_LOG.debug("round failed", failed);
         }
-        local.awaitChange(busy ? RETRY_MILLIS : IDLE_MILLIS);
+        if (responsible) {
+          local.awaitChange(busy ? RETRY_MILLIS : IDLE_MILLIS);
+        } else {
+          needed.acquire();
+        }
       }
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
@@ -104,6 +116,7 @@ final class ReplicaCoordinator {
     Set<Integer> lost = local.state().active().segments(Status.LOST);
     long deadline = System.nanoTime() + ACCEPT_TIMEOUT.toNanos();
     expendable = lost;
+    wake();
     try {
       while (!local.state().active().segments(Status.AVAILABLE).containsAll(lost)) {
         if (System.nanoTime() - deadline > 0 || !context.state().get().hasQuorum()) {

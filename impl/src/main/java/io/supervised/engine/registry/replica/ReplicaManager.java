@@ -123,6 +123,11 @@ public final class ReplicaManager implements FrameChannel.Receiver {
     coordinator.start();
   }
 
+  /** Called when this node has become the leader. Never blocks. */
+  public void onLeadership() {
+    coordinator.wake();
+  }
+
   /** Never blocks. */
   public List<Problem> problems() {
     return guard.problems();

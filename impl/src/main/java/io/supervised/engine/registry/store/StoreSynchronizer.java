@@ -76,6 +76,11 @@ final class StoreSynchronizer {
     }
   }
 
+  /** Whether a synchronization waits for its turn. Never blocks. */
+  boolean hasWork() {
+    return !requested.isEmpty() || repairDue.get();
+  }
+
   synchronized void runIfDue() {
     if (backend.isStale() || repairDue.get()) {
       requested.add(all);

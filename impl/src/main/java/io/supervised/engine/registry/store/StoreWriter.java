@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 final class StoreWriter {
 
   private static final long TICK_MILLIS = 100;
+
+  /** Extends a tick to the second at which the backend is checked, while nothing is written. */
+  private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000 - TICK_MILLIS);
+
   private static final int PERIODIC_TASKS = 6;
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
@@ -61,6 +65,9 @@ final class StoreWriter {
 
   /** The age of the current batch, or -1 without one. Counted in ticks, so that a pause of the JVM is not taken for an outage. */
   private int batchTicks = -1;
+
+  /** Counts what ends the rest of the periodic tasks. */
+  private long activity;
 
   /** The progress of the last synchronization. */
   private final AtomicLong compared = new AtomicLong();
@@ -96,11 +103,16 @@ final class StoreWriter {
   /** Also runs a task of the caller periodically. */
   void start(Runnable periodic) {
     backend.attach(all);
-    everyTick(periodic);
+    everyActiveTick(periodic);
     thread.start();
-    everyTick(this::watch);
-    everyTick(() -> synchronizer.watch(registry));
-    everyTick(() -> isolated.retryDue(() -> !failing && !closing));
+    everyActiveTick(this::watch);
+    everyActiveTick(() -> {
+      synchronizer.watch(registry);
+      if (synchronizer.hasWork()) {
+        endRest();
+      }
+    });
+    everyActiveTick(() -> isolated.retryDue(() -> !failing && !closing));
   }
 
   /** Writes all entries that the backend lacks, and keeps it synchronized from then on. */
@@ -114,7 +126,38 @@ final class StoreWriter {
 
   /** Keeps the backend synchronized from now on. */
   void follow() {
-    everyTick(synchronizer::runIfDue);
+    everyActiveTick(synchronizer::runIfDue);
+  }
+
+  /** As {@link #everyTick}, but only once a second while nothing is to be written or synchronized. */
+  private void everyActiveTick(Runnable task) {
+    AtomicLong seen = new AtomicLong(-1);
+    everyTick(() -> {
+      try {
+        seen.set(rest(seen.get()));
+        task.run();
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  /** Waits unless there is work, or has been since {@code seen}. Returns the present count of the activity. */
+  private synchronized long rest(long seen) throws InterruptedException {
+    long end = System.nanoTime() + REST_NANOS;
+    while (activity == seen
+        && batchTicks < 0
+        && backlog.size() == 0
+        && !synchronizer.hasWork()
+        && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    }
+    return activity;
+  }
+
+  private synchronized void endRest() {
+    activity++;
+    notifyAll();
   }
 
   /** Runs a task periodically, until the store closes. The task may block. */
@@ -156,6 +199,7 @@ final class StoreWriter {
 
   void synchronize(LocalEntries entries) {
     synchronizer.request(entries);
+    endRest();
   }
 
   /** Takes a snapshot of all entries, for a last synchronization after the data grid has stopped. */
@@ -298,11 +342,13 @@ final class StoreWriter {
 
   private synchronized void batchBegins() {
     batchTicks = Math.max(batchTicks, 0); // a retry does not restart the timeout
+    endRest();
   }
 
   private synchronized void batchEnds() {
     retries.reset();
     batchTicks = -1;
+    endRest(); // the write may have found the backend stale or rolled back
     if (failing && !abandoned) {
       backlog.resume();
       failing = false;

@@ -33,7 +33,7 @@ public final class StrayChildMover {
   private static final int MAX_IN_FLIGHT = 100;
 
   /** If all nodes have the same beans, checks are rare: only children whose bean no node has remain. */
-  private static final int CHECK_INTERVAL_WITH_SAME_BEANS = 50;
+  private static final int CHECK_INTERVAL_WITH_SAME_BEANS = 20;
 
   private final ChildOperations operations;
   private final Supplier<State> state;
@@ -78,6 +78,11 @@ public final class StrayChildMover {
       held.accept(this::move);
     }
     checks++;
+  }
+
+  /** Whether the last check has found members with different beans. For the thread of {@link #check}. */
+  public boolean beansDiffer() {
+    return beansDiffer;
   }
 
   /** Starts the declared children that have no entry, and whose segments are held by nodes without the bean. */

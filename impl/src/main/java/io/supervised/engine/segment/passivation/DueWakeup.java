@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -34,7 +35,10 @@ import java.util.stream.Stream;
 public final class DueWakeup {
 
   /** The interval at which {@link #check} is to be called. */
-  public static final Duration INTERVAL = Duration.ofMillis(100);
+  public static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /** The interval of the checks that this class adds while a child is due or about to be. */
+  private static final long SOON_MILLIS = 100;
 
   /** Bounds how long the index of a released segment is retained. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
@@ -60,6 +64,10 @@ public final class DueWakeup {
   /** Lets {@link #check} return without waking the thread of the segments, which alone sets it. */
   private volatile Instant nextCheck = Instant.MIN;
 
+  private volatile Instant nextCleanup = Instant.MIN;
+  private volatile boolean started;
+  private final AtomicBoolean checksSoon = new AtomicBoolean();
+
   public DueWakeup(
       OnDemandChildren children,
       SegmentHost segments,
@@ -77,8 +85,38 @@ public final class DueWakeup {
   public PassivationListener index(HostedSegment segment) {
     return indexes.computeIfAbsent(
         segment,
-        held -> new PassivatedIndex(
-            held, segments.threads(), this::dueTime, () -> nextCheck = Instant.MIN));
+        held -> new PassivatedIndex(held, segments.threads(), this::dueTime, this::onChange));
+  }
+
+  /** Called once the node has joined. From then on, a change of an index leads to a check. */
+  public void start() {
+    started = true;
+    checkSoon();
+  }
+
+  private void onChange() {
+    nextCheck = Instant.MIN;
+    checkSoon();
+  }
+
+  private void checkSoonIfImminent(Instant now) {
+    if (nextCheck.isBefore(now.plus(INTERVAL))) {
+      checkSoon();
+    }
+  }
+
+  private void checkSoon() {
+    if (started && checksSoon.compareAndSet(false, true)) {
+      try {
+        segments.threads().after(SOON_MILLIS, () -> {
+          checksSoon.set(false);
+          check();
+        });
+      } catch (OutOfMemoryError notScheduled) {
+        checksSoon.set(false);
+        throw notScheduled;
+      }
+    }
   }
 
   private List<PassivatedIndex> open() {
@@ -97,7 +135,8 @@ public final class DueWakeup {
   /** Activates the children that are due, and refills the indexes. Returns at once. */
   public void check() {
     Instant now = clock.get();
-    if (now.isBefore(nextCheck)) {
+    if (now.isBefore(nextCheck) && now.isBefore(nextCleanup)) {
+      checkSoonIfImminent(now);
       return;
     }
     int limit = host.isStoreRefusing() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
@@ -116,7 +155,9 @@ public final class DueWakeup {
       }
       nextCheck = indexes.values().stream()
           .map(PassivatedIndex::nextCheck)
-          .reduce(now.plus(MAX_PAUSE), BinaryOperator.minBy(Comparator.naturalOrder()));
+          .reduce(Instant.MAX, BinaryOperator.minBy(Comparator.naturalOrder()));
+      nextCleanup = now.plus(MAX_PAUSE);
+      checkSoonIfImminent(now);
     });
   }
 

@@ -19,6 +19,16 @@ class StaleConnectionDetectorTest {
   }
 
   @Test
+  void the_time_until_a_silent_connection_is_stale_is_known_in_advance() {
+    detector.onMessage(40);
+    long last = 50 + detector.untilStale(50);
+
+    assertThat(detector.isStale(last)).isFalse();
+    assertThat(detector.isStale(last + 1)).isTrue();
+    assertThat(detector.untilStale(last + 1)).isZero();
+  }
+
+  @Test
   void the_connection_to_a_silent_peer_is_stale_until_it_is_replaced() {
     assertThat(detector.isStale(2 * TIMEOUT)).isTrue();
     detector.onConnected(2 * TIMEOUT);
