@@ -35,6 +35,10 @@ public record Condition(int field, List<Range> ranges) {
   }
 
   boolean holdsFor(IndexedValues values) {
+    String sole = values.soleKey(field);
+    if (sole != null) {
+      return includes(sole);
+    }
     for (String key : values.keys(field)) {
       if (includes(key)) {
         return true;

@@ -152,10 +152,16 @@ public record IndexedField(
   /** The distinct keys of a value. A collection has one for each element. */
   public List<String> keys(@Nullable Object value) {
     if (!collection) {
-      return List.of(IndexKeys.of(value));
+      return List.of(key(value));
     }
     return value instanceof List<?> elements
-        ? elements.stream().map(IndexKeys::of).distinct().toList()
+        ? elements.stream().map(this::key).distinct().toList()
         : List.of();
+  }
+
+  /** All entities share the few keys of an enum or a boolean, so that a scan finds them in the CPU's cache. */
+  private String key(@Nullable Object value) {
+    String key = IndexKeys.of(value);
+    return isEnum() || value instanceof Boolean ? key.intern() : key;
   }
 }

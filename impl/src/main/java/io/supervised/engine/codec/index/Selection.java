@@ -1,5 +1,7 @@
 package io.supervised.engine.codec.index;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.codec.index.Match.Position;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +56,7 @@ public record Selection(
         return null;
       }
     }
-    Position position = new Position(values.keys(order.field()).get(0), id);
+    Position position = new Position(requireNonNull(values.soleKey(order.field())), id);
     return (window.after() == null || order.compare(position, window.after()) > 0)
             && (window.before() == null || order.compare(position, window.before()) < 0)
         ? position

@@ -37,10 +37,14 @@ final class HolderScan {
   private final TreeMap<Position, Match> first;
   private long count;
 
+  /** Begins at one for a page, because each segment that is asked before the first reply may send a whole page. */
+  private int concurrency;
+
   HolderScan(Selection selection, RegistrarClient registrars) {
     this.selection = selection;
     this.registrars = registrars;
     this.first = new TreeMap<>(selection.order()::compare);
+    this.concurrency = selection.window().limit() == 0 ? CONCURRENT_SEGMENTS : 1;
   }
 
   /** Blocks, at most until the deadline. */
@@ -49,7 +53,7 @@ final class HolderScan {
     Deque<Future<SegmentMatches>> asked = new ArrayDeque<>();
     try {
       for (int segment = 0; segment < segments || !asked.isEmpty(); ) {
-        if (segment < segments && asked.size() < CONCURRENT_SEGMENTS) {
+        if (segment < segments && asked.size() < concurrency) {
           asked.add(ask(segment++, Duration.ofNanos(end - System.nanoTime())));
         } else {
           add(asked.remove().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));
@@ -86,6 +90,9 @@ final class HolderScan {
       throw new StateUnavailableException(matches.reply().detail());
     }
     count += matches.count();
+    concurrency = matches.first().isEmpty()
+        ? CONCURRENT_SEGMENTS
+        : Math.min(concurrency + 1, CONCURRENT_SEGMENTS);
     matches.first().forEach(match -> first.put(match.position(), match));
     while (first.size() > selection.window().limit()) {
       first.pollLastEntry();

@@ -27,24 +27,44 @@ final class DecodedEntities {
 
   private final String prefix;
   private final String statePrefix;
-  private final Map<String, Frame> byKey = new HashMap<>();
+  private final Map<String, Name> byText = new HashMap<>();
   private final List<Name> names = new ArrayList<>();
+
+  /** Precedes the first frame of each scan. */
+  private final Frame start = new Frame();
+
   private long scans;
 
   /** An entry or a state, and the last scan that has found it. */
   private static final class Frame {
+    /** The instance that the segment has passed; null if the last scan has not found the frame. */
+    @Nullable
+    String key;
+
     byte @Nullable [] bytes;
     long scan;
     boolean changed;
+
+    /** The frame that followed in the last scan. A segment mostly keeps its order, so this saves a lookup. */
+    @Nullable
+    Frame next;
+
+    void clear() {
+      key = null;
+      bytes = null;
+      next = null;
+      changed = true;
+    }
   }
 
   private static final class Name {
     final String text;
     final Frame entry = new Frame();
     final Frame state = new Frame();
+    boolean decoded;
 
     @Nullable
-    Decoded decoded;
+    Entity entity;
 
     Name(String text) {
       this.text = text;
@@ -65,60 +85,73 @@ final class DecodedEntities {
   List<String> scan(
       Consumer<BiConsumer<String, byte[]>> segment, Decoder decoder, Consumer<Entity> action) {
     scans++;
-    segment.accept(this::found);
+    segment.accept(new Walk());
     names.removeIf(this::forgetIfRemoved);
     List<String> declined = new ArrayList<>();
     for (Name name : names) {
-      Decoded decoded = current(name, decoder);
-      if (decoded == null) {
+      if (!name.decoded || name.entry.changed || name.state.changed) {
+        decode(name, decoder);
+      }
+      if (!name.decoded) {
         declined.add(name.text);
-      } else if (decoded.entity() != null) {
-        action.accept(decoded.entity());
+      } else if (name.entity != null) {
+        action.accept(name.entity);
       }
     }
     return declined;
   }
 
-  private void found(String key, byte[] bytes) {
-    Frame frame = byKey.get(key);
-    if (frame == null && (key.startsWith(prefix) || key.startsWith(statePrefix))) {
-      Name name = new Name(RegistryKey.childOf(key));
-      names.add(name);
-      byKey.put(name.text, name.entry);
-      byKey.put(RegistryKey.isState(key) ? key : RegistryKey.stateOf(key), name.state);
-      frame = byKey.get(key);
-    }
-    if (frame != null) {
+  /** Marks the frames that one scan finds. */
+  private final class Walk implements BiConsumer<String, byte[]> {
+    private Frame previous = start;
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // another instance of the key only causes a lookup
+    public void accept(String key, byte[] bytes) {
+      Frame frame = previous.next;
+      if (frame == null || frame.key != key) {
+        if (!key.startsWith(prefix) && !key.startsWith(statePrefix)) {
+          return;
+        }
+        Name name = byText.computeIfAbsent(RegistryKey.childOf(key), DecodedEntities.this::add);
+        frame = RegistryKey.isState(key) ? name.state : name.entry;
+        frame.key = key;
+        previous.next = frame;
+      }
+      previous = frame;
       frame.scan = scans;
-      if (!Arrays.equals(frame.bytes, bytes)) {
+      if (frame.bytes != bytes) {
+        frame.changed |= !Arrays.equals(frame.bytes, bytes);
         frame.bytes = bytes;
-        frame.changed = true;
       }
     }
+  }
+
+  private Name add(String text) {
+    Name name = new Name(text);
+    names.add(name);
+    return name;
   }
 
   private boolean forgetIfRemoved(Name name) {
     boolean removed = name.entry.scan != scans;
     if (removed) {
-      byKey.remove(name.text);
-      byKey.remove(RegistryKey.stateOf(name.text));
+      byText.remove(name.text);
+      name.entry.clear();
+    }
+    if (removed || (name.state.scan != scans && name.state.bytes != null)) {
+      name.state.clear();
     }
     return removed;
   }
 
-  private @Nullable Decoded current(Name name, Decoder decoder) {
-    if (name.state.scan != scans && name.state.bytes != null) {
-      name.state.bytes = null;
-      name.state.changed = true;
-    }
-    if (name.decoded == null || name.entry.changed || name.state.changed) {
-      name.decoded = decoder
-          .decode(name.text, requireNonNull(name.entry.bytes), name.state.bytes)
-          .orElse(null);
-      // only now, so that the next scan repeats a decoding that has thrown
-      name.entry.changed = false;
-      name.state.changed = false;
-    }
-    return name.decoded;
+  private static void decode(Name name, Decoder decoder) {
+    Optional<Decoded> decoded =
+        decoder.decode(name.text, requireNonNull(name.entry.bytes), name.state.bytes);
+    // only now, so that the next scan repeats a decoding that has thrown
+    name.decoded = decoded.isPresent();
+    name.entity = decoded.map(Decoded::entity).orElse(null);
+    name.entry.changed = false;
+    name.state.changed = false;
   }
 }

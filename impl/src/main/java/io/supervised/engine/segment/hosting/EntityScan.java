@@ -45,13 +45,16 @@ final class EntityScan {
         ? withArchive(selection)
         : host.registry().guard().read(segment, () -> inGrid(selection));
     TreeMap<Position, Entity> first = new TreeMap<>(selection.order()::compare);
+    int limit = selection.window().limit();
     long count = 0;
     for (Entity entity : entities) {
       Position position = stored.locate(selection, entity);
       if (position != null) {
         count++;
-        first.put(position, entity);
-        if (first.size() > selection.window().limit()) {
+        if (first.size() < limit) {
+          first.put(position, entity);
+        } else if (limit > 0 && selection.order().compare(position, first.lastKey()) < 0) {
+          first.put(position, entity);
           first.pollLastEntry();
         }
       }
