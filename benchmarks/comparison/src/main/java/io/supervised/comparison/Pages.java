@@ -1,5 +1,7 @@
 package io.supervised.comparison;
 
+import io.supervised.benchmarks.Latency;
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -9,7 +11,10 @@ import java.util.List;
  * @param database empty for no store
  */
 record Pages(String name, int usualTickets, String database, Product peer) implements Row {
-  private static final int WARM_UP_TURNS = 5;
+  private static final int MIN_WARM_UP_TURNS = 5;
+  private static final int MAX_WARM_UP_TURNS = Integer.getInteger("warm-up", 60) / Latency.SECONDS;
+  private static final int SETTLED_TURNS = 2;
+  private static final long NEARLY_IDLE_MILLIS = 1_000;
 
   @Override
   public List<Product> products() {
@@ -28,12 +33,24 @@ record Pages(String name, int usualTickets, String database, Product peer) imple
       if (!stored) {
         cluster.first().ask("create 0 " + tickets);
       }
-      for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
-        cluster.first().ask("pages " + tickets);
-      }
+      warmUp(cluster, tickets);
       String[] seen = cluster.first().ask("pages " + tickets).split(" ", -1);
       figures.add(name + ", median µs", Double.parseDouble(seen[0]));
       figures.add(name + ", p99 µs", Double.parseDouble(seen[1]));
+    }
+  }
+
+  /** Lasts until the JIT compilers are nearly idle, because they have priority and can take most of the CPU time of a small machine. */
+  private static void warmUp(Cluster cluster, int tickets) throws IOException {
+    int settled = 0;
+    for (int turn = 0;
+        turn < MIN_WARM_UP_TURNS || (turn < MAX_WARM_UP_TURNS && settled < SETTLED_TURNS);
+        turn++) {
+      long before = cluster.sum("compilation");
+      String seen = cluster.first().ask("pages " + tickets);
+      long compiling = cluster.sum("compilation") - before;
+      settled = compiling > NEARLY_IDLE_MILLIS ? 0 : settled + 1;
+      System.err.printf("Warm-up, median and p99 µs: %s; %d ms of compilation%n", seen, compiling);
     }
   }
 
