@@ -26,6 +26,7 @@ final class Peer {
   private final PeerEvents events;
   private final Supplier<Hello> self;
   private final Executor dialling;
+  private final boolean oneMachine;
   private volatile @Nullable OutboundConnection connection; // written under the lock
   private ConnectAttempt.Outcome lastOutcome = ConnectAttempt.Outcome.SILENT;
   private boolean busy;
@@ -50,6 +51,7 @@ final class Peer {
     this.events = events;
     this.self = self;
     this.dialling = dialling;
+    this.oneMachine = options.isOneMachine();
     this.resolver = new AddressResolver(address, options.self(), InetAddress::getAllByName);
     this.staleDetector = new StaleConnectionDetector(
         TimeUnit.MILLISECONDS.toNanos(options.timeoutMillis()), System.nanoTime());
@@ -283,6 +285,9 @@ final class Peer {
     }
     boolean vacant = lastOutcome == ConnectAttempt.Outcome.REFUSED
         || lastOutcome == ConnectAttempt.Outcome.FOREIGN;
+    if (vacant && !everConnected && oneMachine) { // one of the many unused local ports
+      return 60L * options.timeoutMillis();
+    }
     return vacant ? 10L * options.timeoutMillis() : options.timeoutMillis();
   }
 
