@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Several observers of one event. */
 @Tag("proves:observers")
+@Tag("slow")
 class ObserversTest {
 
   private static final int PORT = TestPorts.draw();

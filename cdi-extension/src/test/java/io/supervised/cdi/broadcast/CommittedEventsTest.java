@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An event that a child fires shares the outcome of its call. */
 @Tag("proves:events-after-commit")
+@Tag("slow")
 class CommittedEventsTest {
 
   private static final List<String> SEEN = new CopyOnWriteArrayList<>();

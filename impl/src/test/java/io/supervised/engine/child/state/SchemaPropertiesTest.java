@@ -15,10 +15,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated values in generated pairs of releases. {@code -Dschemas=200} tries more, from {@code -Dschemas.seed}. */
+@Tag("slow")
 class SchemaPropertiesTest {
   private static final int FIRST_SEED = Integer.getInteger("schemas.seed", 1);
   private static final int SCHEMAS = Integer.getInteger("schemas", 6);

@@ -32,12 +32,14 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An edit of the JSON must give the same bytes as the same edit in Java. */
 @SuppressWarnings("JavaUtilDate")
+@Tag("slow")
 class StateJsonTest {
   private final Release<Exchange> release = new Release<>(new Exchange());
 

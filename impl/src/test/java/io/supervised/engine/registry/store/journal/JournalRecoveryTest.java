@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage to a journal is reported, and failures of the disk leave a usable directory. */
+@Tag("slow")
 class JournalRecoveryTest {
 
   private static final byte[] ENTRY = TestFrames.running(3);

@@ -35,11 +35,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store catches up with a database that fails as a whole or for single rows, and reports it meanwhile. */
+@Tag("slow")
 class DatabaseRecoveryTest {
 
   private static final byte[] OLD = TestFrames.running(9);
