@@ -37,7 +37,6 @@ import org.infinispan.context.Flag;
 import org.infinispan.distribution.DistributionInfo;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.ComponentRegistry;
-import org.infinispan.remoting.transport.Address;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the registry's map on an Infinispan cache. */
@@ -51,12 +50,7 @@ public final class CacheMap implements ImportTarget {
   private final DirectWrites direct;
   private final BatchedWrites batched;
   private final RemoteReader remote;
-
-  private volatile @Nullable CachedView cachedView;
-
-  /** Caches the view for a topology and the reachable members: every write reads it, and it seldom changes. */
-  private record CachedView(
-      LocalizedCacheTopology topology, List<Address> reachable, GridView view) {}
+  private final ContainerReplica replica;
 
   /**
    * Creates the map.
@@ -72,10 +66,16 @@ public final class CacheMap implements ImportTarget {
     this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
     this.replicated = replicated;
     this.direct = direct;
+    this.replica = new ContainerReplica(cache, store, direct);
     this.batched = new BatchedWrites(cache.getAdvancedCache());
     this.remote = new RemoteReader(
         () -> topology().getTopologyId(),
         Duration.ofMillis(cache.getCacheConfiguration().clustering().remoteTimeout()));
+  }
+
+  /** This node's own copy. */
+  ContainerReplica replica() {
+    return replica;
   }
 
   /** Compares on the owner of the key, whose entry can differ from this node's: a write can miss a copy while partitions merge. */
@@ -335,16 +335,8 @@ public final class CacheMap implements ImportTarget {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
   public GridView view() {
-    LocalizedCacheTopology topology = topology();
-    List<Address> reachable = cache.getCacheManager().getMembers();
-    CachedView last = cachedView;
-    if (last == null || last.topology() != topology || !last.reachable().equals(reachable)) {
-      last = new CachedView(topology, reachable, GridViews.of(topology, reachable));
-      cachedView = last; // a racing thread computes the same value
-    }
-    return last.view();
+    return replica.view();
   }
 
   @Override

@@ -63,6 +63,7 @@ public final class Cluster {
   private volatile Optional<ReplicaManager> replicas = Optional.empty();
   private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
   private volatile Optional<DirectWrites> directWrites = Optional.empty();
+  private volatile @Nullable CommitTargets commitTargets;
 
   /**
    * Creates an unconnected instance.
@@ -227,15 +228,13 @@ public final class Cluster {
 
   /** The owners and the store of the registry. Requires {@link #startData}. */
   public CommitTargets commitTargets() {
-    return new CommitTargets(
-        directWrites.orElseThrow(),
-        options.store().isPresent() ? options.store().get() : CommitTargets.Storage.NONE);
+    return Objects.requireNonNull(commitTargets, "data not started");
   }
 
   private ImportTarget startCache(ClusterEvents events, DirectWrites direct, Executor senders) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    ImportTarget map = new CacheMap(cache, !options.distributed(), options.store(), direct);
+    CacheMap map = new CacheMap(cache, !options.distributed(), options.store(), direct);
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).forwardTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRowsListener(cache, map, store));
@@ -245,7 +244,11 @@ public final class Cluster {
       tracked.attach(new DistributedCache(cache, map));
     });
     catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
-    ContainerReplica replica = new ContainerReplica(cache, options.store(), direct);
+    ContainerReplica replica = map.replica();
+    commitTargets = new CommitTargets(
+        direct,
+        options.store().isPresent() ? options.store().get() : CommitTargets.Storage.NONE,
+        replica::view);
     replica.attach();
     new DisplacedCopy(cache, replica, map, events::verdict, senders).attach();
     HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), events);

@@ -4,6 +4,7 @@ import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.NewestEntrySegment;
+import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
 import io.supervised.engine.registry.store.Store;
@@ -24,6 +25,7 @@ import org.infinispan.metadata.EmbeddedMetadata;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.remoting.transport.Address;
 import org.infinispan.topology.CacheTopology.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,11 @@ public final class ContainerReplica implements DirectWrites.Replica {
   private final Optional<Store> journals;
   private final DirectWrites writes;
   private volatile @Nullable Converted last;
+  private volatile @Nullable CachedView cachedView;
+
+  /** Every write reads the view, and it seldom changes. */
+  private record CachedView(
+      LocalizedCacheTopology topology, List<Address> reachable, GridView view) {}
 
   private record Converted(
       LocalizedCacheTopology from, @Nullable Topology stable) {}
@@ -75,6 +82,19 @@ public final class ContainerReplica implements DirectWrites.Replica {
       last = converted; // a racing thread computes the same value
     }
     return cache.getStatus().allowInvocations() ? converted.stable() : null;
+  }
+
+  /** The nodes that hold the data grid at present. */
+  @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
+  GridView view() {
+    LocalizedCacheTopology topology = distribution.getCacheTopology();
+    List<Address> reachable = cache.getCacheManager().getMembers();
+    CachedView known = cachedView;
+    if (known == null || known.topology() != topology || !known.reachable().equals(reachable)) {
+      known = new CachedView(topology, reachable, GridViews.of(topology, reachable));
+      cachedView = known; // a racing thread computes the same value
+    }
+    return known.view();
   }
 
   private @Nullable Topology convert(LocalizedCacheTopology topology) {

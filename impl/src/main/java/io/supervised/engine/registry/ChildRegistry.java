@@ -78,21 +78,9 @@ public final class ChildRegistry implements AutoCloseable {
     }
   }
 
-  /**
-   * Writes an entry, straight to its owners while the data grid is stable. For the holder, which must pass the entries of a child in order.
-   *
-   * @param isNext whether it is a state whose previous version this node has written while the child has been running. That write has waited for any
-   *     removal of the key by a node of the previous release.
-   */
-  public void commit(String key, ChildEntry entry, boolean isNext) {
-    if (!entry.isUnreadable()) {
-      committer.commit(key, entry, isNext);
-    }
-  }
-
-  /** The number of attempts to write an entry through Infinispan so far. */
-  public long gridWrites() {
-    return committer.gridWrites();
+  /** Commits the writes of a segment's holder. */
+  public Committer committer() {
+    return committer;
   }
 
   /** The undecoded entry or state under a {@link RegistryKey}. */

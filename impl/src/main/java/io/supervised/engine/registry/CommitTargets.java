@@ -1,7 +1,14 @@
 package io.supervised.engine.registry;
 
-/** Where the {@link Committer} sends an entry. Both targets are thread-safe, and neither their methods nor the callbacks may block. */
-public record CommitTargets(Owners owners, Storage storage) {
+import io.supervised.engine.core.GridView;
+import java.util.function.Supplier;
+
+/**
+ * Where the {@link Committer} sends an entry. Both targets are thread-safe, and neither their methods nor the callbacks may block.
+ *
+ * @param view supplies the nodes that hold the data grid at present
+ */
+public record CommitTargets(Owners owners, Storage storage, Supplier<GridView> view) {
 
   /** The nodes that keep a copy of a key. */
   @FunctionalInterface

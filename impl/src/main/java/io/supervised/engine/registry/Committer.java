@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * replicates it through Infinispan. The writes of one {@link io.supervised.engine.base.thread.Batch} share one message to each owner. Thread-safe;
  * only {@link #close} blocks.
  */
-final class Committer implements AutoCloseable {
+public final class Committer implements AutoCloseable {
 
   private final GridWriter grid;
   private volatile @Nullable Destination destination;
 
-  private record Destination(ReplicatedMap map, CommitTargets targets, WriteListener listener) {}
+  private record Destination(CommitTargets targets, WriteListener listener) {}
 
   Committer(String threadName) {
     this.grid = new GridWriter(threadName);
@@ -24,7 +24,7 @@ final class Committer implements AutoCloseable {
 
   /** Begins to write, also the entries that were queued before. */
   void open(ReplicatedMap map, CommitTargets targets, WriteListener listener) {
-    Destination opened = new Destination(map, targets, listener);
+    Destination opened = new Destination(targets, listener);
     destination = opened;
     grid.open(map, new GridWriter.Outcomes() {
       @Override
@@ -44,8 +44,17 @@ final class Committer implements AutoCloseable {
     grid.put(key, entry);
   }
 
-  /** Implements {@link ChildRegistry#commit}. A write must not overtake a queued entry of its child. */
-  void commit(String key, ChildEntry entry, boolean isNext) {
+  /**
+   * Commits an entry, unless it is a placeholder for an unreadable one. For the holder, which must pass the entries of a child in order. A write
+   * does not overtake a queued entry of its child.
+   *
+   * @param isNext whether it is a state whose previous version this node has written while the child has been running. That write has waited for any
+   *     removal of the key by a node of the previous release.
+   */
+  public void commit(String key, ChildEntry entry, boolean isNext) {
+    if (entry.isUnreadable()) {
+      return;
+    }
     Destination opened = destination;
     if (opened == null
         || !(isNext || opened.targets().owners().covers(key))
@@ -54,14 +63,14 @@ final class Committer implements AutoCloseable {
       return;
     }
     try {
-      new Write(opened, key, entry, EntryCodec.of(entry), opened.map().view()).replicate();
+      new Write(opened, key, entry, EntryCodec.of(entry), opened.targets().view().get()).replicate();
     } catch (RuntimeException | Error failure) {
       grid.retry(key, entry, failure);
     }
   }
 
   /** The number of attempts to write an entry through Infinispan so far. */
-  long gridWrites() {
+  public long gridWrites() {
     return grid.attempts();
   }
 
@@ -104,7 +113,7 @@ final class Committer implements AutoCloseable {
     /** Every replicated entry passes here, also a retry that found itself in the data grid, so none bypasses the store. */
     void confirm() {
       orRetry(() -> {
-        GridView after = to.map().view();
+        GridView after = to.targets().view().get();
         to.targets()
             .storage()
             .confirm(

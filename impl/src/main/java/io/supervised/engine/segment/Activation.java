@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   +---- STOPPING <--- stop --+
  * }</pre>
  */
-final class Activation {
+public final class Activation {
 
   private enum Phase {
     IDLE,
@@ -204,7 +204,8 @@ final class Activation {
             startId,
             record.ticks(),
             record.hasState(),
-            record.usedUntil()));
+            record.usedUntil(),
+            this));
   }
 
   void started(Token activation) {
@@ -249,15 +250,19 @@ final class Activation {
     return decision.whenReplicated();
   }
 
-  /** As {@link SegmentSupervisor#writeState}. */
-  CompletionStage<WriteOutcome> writeState(
+  /**
+   * Replicates the state of an activation, unless that has ended.
+   *
+   * @param unchangedSince the version to retain for a state that was only restored; null for a new one
+   */
+  public CompletionStage<WriteOutcome> writeState(
       Token activation, Snapshot state, @Nullable Version unchangedSince) {
     if (hasEnded(activation)) {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
       work = PendingWork.of(state);
       return withDueTime(
-          notingState(context.storage().writeState(name, stateEntry(state, unchangedSince))));
+          notingState(context.states().write(name, stateEntry(state, unchangedSince))));
     }
     boolean endedHere = grant.owns(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
@@ -272,10 +277,10 @@ final class Activation {
   }
 
   /**
-   * As {@link SegmentSupervisor#keepState}. After a failover the state is written nevertheless, which fences a late write of the previous holder. A
+   * As {@link #writeState}, for a state that the store is known to have. After a failover it is written nevertheless, which fences a late write of the previous holder. A
    * passivated child has no such write in flight.
    */
-  CompletionStage<WriteOutcome> keepState(Token activation, Snapshot state) {
+  public CompletionStage<WriteOutcome> keepState(Token activation, Snapshot state) {
     if (!woken || hasEnded(activation) || !ownsState() || !context.storage().mayWrite()) {
       return writeState(activation, state, null);
     }
@@ -312,8 +317,11 @@ final class Activation {
     return work;
   }
 
-  /** A child that terminates itself still commits its last transaction, with an empty state. */
-  Optional<ChildEntry> reserveState(Token activation, Snapshot state) {
+  /**
+   * Assigns a state the next version without writing it; empty if the activation has ended. A child that terminates itself still commits its last
+   * transaction, with an empty state.
+   */
+  public Optional<ChildEntry> reserveState(Token activation, Snapshot state) {
     return hasEnded(activation)
         ? Optional.empty()
         : Optional.of(stateEntry(ownsState() ? state : Snapshot.DROPPED, null));

@@ -102,8 +102,8 @@ final class Compaction {
     TombstoneHorizon horizon = next;
     if (horizon != null && awaited.isEmpty()) {
       var unused = context
-          .storage()
-          .writeState(context.storage().horizonName(), horizon.entry(grant.nextWrite()))
+          .states()
+          .write(context.storage().horizonName(), horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));
     }
   }

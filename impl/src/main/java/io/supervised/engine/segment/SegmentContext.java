@@ -1,14 +1,23 @@
 package io.supervised.engine.segment;
 
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RecentTerminations;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.SupervisionHistory;
+import java.util.concurrent.CompletionStage;
 
 /** The services that a {@link SegmentSupervisor} needs from the rest of the node. */
 public record SegmentContext(
-    SegmentStorage storage, SegmentChildren children, SegmentEnvironment node) {
+    SegmentStorage storage, StateWrites states, SegmentChildren children, SegmentEnvironment node) {
+
+  /** Replicates the states of a segment's children. Never blocks. */
+  @FunctionalInterface
+  public interface StateWrites {
+    /** Completes on the thread of the segments. */
+    CompletionStage<WriteOutcome> write(String child, ChildEntry state);
+  }
 
   /**
    * The effective specification of a child. For a declared child, this is its bean's current declaration with the

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment;
 
-import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
@@ -21,9 +20,6 @@ public interface SegmentStorage {
 
   /** Answered by {@link SegmentSupervisor#written} or {@link SegmentSupervisor#superseded}. */
   void put(String child, ChildEntry entry);
-
-  /** Replicates a state for the child's next activation. */
-  CompletionStage<WriteOutcome> writeState(String child, ChildEntry state);
 
   /**
    * Prepares to delete the state of a child that has been terminated or has left the segment, while its activation is still known.

@@ -4,7 +4,6 @@ import io.supervised.ChildInfo;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -310,33 +309,6 @@ public final class SegmentSupervisor {
         : controller.activation().tick(token, method, time);
   }
 
-  /**
-   * Replicates the state of an activation, unless that has ended.
-   *
-   * @param unchangedSince the version to retain for a state that was only restored; null for a new one
-   */
-  public CompletionStage<WriteOutcome> writeState(
-      String child, Token token, Snapshot state, @Nullable Version unchangedSince) {
-    ChildController controller = names.controller(child);
-    return controller == null
-        ? WriteOutcome.ACTIVATION_ENDED.completed()
-        : controller.activation().writeState(token, state, unchangedSince);
-  }
-
-  /** As {@link #writeState}, for a state that the store is known to have. */
-  public CompletionStage<WriteOutcome> keepState(String child, Token token, Snapshot state) {
-    ChildController controller = names.controller(child);
-    return controller == null
-        ? WriteOutcome.ACTIVATION_ENDED.completed()
-        : controller.activation().keepState(token, state);
-  }
-
-  /** Assigns the state of an activation the next version without writing it; empty if the activation has ended. */
-  public Optional<ChildEntry> reserveState(String child, Token token, Snapshot state) {
-    return Optional.ofNullable(names.controller(child))
-        .flatMap(controller -> controller.activation().reserveState(token, state));
-  }
-
   public Version nextVersion() {
     return grant.nextWrite();
   }
@@ -397,7 +369,7 @@ public final class SegmentSupervisor {
   /** Replicates the state that a child brings from another segment. */
   CompletionStage<WriteOutcome> importState(String child, DesiredState.SavedState state) {
     Version now = grant.nextWrite();
-    return context.storage().writeState(child, new ChildEntry(state, now, now, null));
+    return context.states().write(child, new ChildEntry(state, now, now, null));
   }
 
   /** The controller of a child that runs, should run, or is still stopping. */

@@ -14,6 +14,7 @@ import java.util.UUID;
  * @param ticks the time of the last cron tick that has run, by method
  * @param hasState whether the store is known to have a state of the child
  * @param usedUntil as in the history of its entry
+ * @param activation fences and numbers the writes of its states; for the thread of the segments
  */
 public record StartRequest(
     String child,
@@ -23,4 +24,5 @@ public record StartRequest(
     UUID startId,
     Map<String, Instant> ticks,
     boolean hasState,
-    long usedUntil) {}
+    long usedUntil,
+    Activation activation) {}

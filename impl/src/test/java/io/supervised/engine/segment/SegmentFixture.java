@@ -101,7 +101,7 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   SegmentFixture(long grant, ClusterNode self, DeclaredChild... declared) {
     this.self = self;
     this.segment = new SegmentSupervisor(
-        List.of(declared), SampleEntries.token(grant, 0), new SegmentContext(this, this, this));
+        List.of(declared), SampleEntries.token(grant, 0), new SegmentContext(this, this::writeState, this, this));
   }
 
   /** A segment in which a child runs. */
@@ -213,7 +213,15 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
 
   /** Whether a state that an activation writes may be acknowledged. */
   CompletionStage<Boolean> save(String child, Token token, Snapshot state) {
-    return segment.writeState(child, token, state, null).thenApply(WriteOutcome::isSafe);
+    return save(segment, child, token, state);
+  }
+
+  static CompletionStage<Boolean> save(
+      SegmentSupervisor segment, String child, Token token, Snapshot state) {
+    ChildController controller = segment.controller(child);
+    return controller == null
+        ? CompletableFuture.completedStage(false)
+        : controller.activation().writeState(token, state, null).thenApply(WriteOutcome::isSafe);
   }
 
   void passivate(String child) {
@@ -350,8 +358,7 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
     writes.put(child, entry);
   }
 
-  @Override
-  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+  private CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
     states.put(child, state);
     return WriteOutcome.REPLICATED.completed();
   }

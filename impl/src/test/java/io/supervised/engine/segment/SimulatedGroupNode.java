@@ -51,7 +51,7 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
 
   void open(String child, Token grant, DeclaredChild declared) {
     SegmentSupervisor segment =
-        new SegmentSupervisor(List.of(declared), grant, new SegmentContext(this, this, this));
+        new SegmentSupervisor(List.of(declared), grant, new SegmentContext(this, this::writeState, this, this));
     segments.put(child, segment);
     segment.open();
     later(() -> {
@@ -188,8 +188,7 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
     return self;
   }
 
-  @Override
-  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+  private CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
     throw new AssertionError("no child has state");
   }
 

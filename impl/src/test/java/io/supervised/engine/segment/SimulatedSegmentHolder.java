@@ -52,7 +52,7 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
     this.simulation = simulation;
     this.self = new ClusterNode("node" + segment, new UUID(segment, grant));
     this.supervisor = new SegmentSupervisor(
-        List.of(), new Token(9, "p", grant, 0), new SegmentContext(this, this, this));
+        List.of(), new Token(9, "p", grant, 0), new SegmentContext(this, this::writeState, this, this));
   }
 
   int segment() {
@@ -125,9 +125,8 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   // ---- from the simulation
 
   CompletionStage<Boolean> saveCount(Token token, int count) {
-    return supervisor
-        .writeState(CHILD, token, new Snapshot(0, Integer.toString(count).getBytes(UTF_8)), null)
-        .thenApply(WriteOutcome::isSafe);
+    return SegmentFixture.save(
+        supervisor, CHILD, token, new Snapshot(0, Integer.toString(count).getBytes(UTF_8)));
   }
 
   void ended(Token token, ExitReason exit) {
@@ -213,8 +212,7 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
     });
   }
 
-  @Override
-  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+  private CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
     return states.write(child, state);
   }
 

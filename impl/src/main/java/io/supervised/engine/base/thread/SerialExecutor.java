@@ -2,37 +2,50 @@ package io.supervised.engine.base.thread;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Runs tasks one at a time, in the order of their submission; each sees the effects of the earlier ones. Thread-safe. */
 public final class SerialExecutor {
 
   private final ExecutorService thread;
+  private final Consumer<Throwable> failures;
   private final ReentrantLock running = new ReentrantLock();
   private final AtomicInteger unfinished = new AtomicInteger();
   private final Set<Runnable> flushes = new HashSet<>();
 
-  /** {@code thread} must have a single thread and an unbounded queue, and no other user. */
-  public SerialExecutor(ExecutorService thread) {
+  /**
+   * Creates an executor.
+   *
+   * @param thread must have a single thread and an unbounded queue, and no other user
+   * @param failures receives whatever a task throws
+   */
+  public SerialExecutor(ExecutorService thread, Consumer<Throwable> failures) {
     this.thread = thread;
+    this.failures = failures;
   }
 
-  /**
-   * Queues a task for the thread.
-   *
-   * @throws java.util.concurrent.RejectedExecutionException after the thread's shutdown
-   */
-  public void execute(Runnable task) {
+  /** Queues a task for the thread; false if it will never run, because the thread has been shut down. */
+  public boolean execute(Runnable task) {
     unfinished.incrementAndGet();
-    thread.execute(() -> Batch.within(
-        this::defer,
-        () -> Batch.run(() -> {
-          running.lock();
-          runAndUnlock(task);
-        })));
+    try {
+      thread.execute(() -> Batch.within(
+          this::defer,
+          () -> Batch.run(() -> {
+            running.lock();
+            runAndUnlock(task);
+          })));
+      return true;
+    } catch (RejectedExecutionException stopped) {
+      return false;
+    }
   }
 
   /** The queued tasks form a batch. Called only on the thread. */
@@ -57,8 +70,39 @@ public final class SerialExecutor {
    * As {@link #execute}, but runs the task on the calling thread if no other is queued or running, which saves waking the thread. It
    * never waits for another task. The task must not block, or need a lock that is held while one of the caller's is acquired.
    */
-  public void dispatch(Runnable task) {
-    Batch.run(() -> runOrQueue(task));
+  public boolean dispatch(Runnable task) {
+    if (!tryEnter()) {
+      return execute(task);
+    }
+    Batch.run(() -> runAndUnlock(task));
+    return true;
+  }
+
+  /** {@linkplain #dispatch Dispatches} a question, and completes with its answer, or with {@code otherwise} if it throws or is never asked. */
+  public <T> CompletableFuture<T> ask(Supplier<CompletionStage<T>> question, T otherwise) {
+    return ask(this::dispatch, question, otherwise);
+  }
+
+  /** As {@link #ask}, but always {@linkplain #execute queues} the question. */
+  public <T> CompletableFuture<T> askLater(Supplier<CompletionStage<T>> question, T otherwise) {
+    return ask(this::execute, question, otherwise);
+  }
+
+  private static <T> CompletableFuture<T> ask(
+      Predicate<Runnable> submit, Supplier<CompletionStage<T>> question, T otherwise) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    boolean asked = submit.test(() -> {
+      try {
+        var unused = question.get().thenAccept(answer::complete);
+      } catch (RuntimeException | Error failed) {
+        answer.complete(otherwise);
+        throw failed;
+      }
+    });
+    if (!asked) {
+      answer.complete(otherwise);
+    }
+    return answer;
   }
 
   /** Whether the caller is within one of the tasks. */
@@ -66,20 +110,21 @@ public final class SerialExecutor {
     return running.isHeldByCurrentThread();
   }
 
-  private void runOrQueue(Runnable task) {
-    if (!thread.isShutdown() && unfinished.get() == 0 && running.tryLock()) {
-      if (unfinished.compareAndSet(0, 1)) {
-        runAndUnlock(task);
-        return;
-      }
-      running.unlock();
+  private boolean tryEnter() {
+    if (thread.isShutdown() || unfinished.get() != 0 || !running.tryLock()) {
+      return false;
+    } else if (unfinished.compareAndSet(0, 1)) {
+      return true;
     }
-    execute(task);
+    running.unlock();
+    return false;
   }
 
   private void runAndUnlock(Runnable task) {
     try {
       task.run();
+    } catch (RuntimeException | Error failed) {
+      failures.accept(failed);
     } finally {
       unfinished.decrementAndGet();
       running.unlock();

@@ -1,7 +1,11 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.SerializationException;
+import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -9,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one call and commits or rolls back its changes before the caller gets the result. Used by one thread at a time. */
 public final class CallCommit {
+  /** Results that are immutable, and whose serialization runs no code of the application. */
+  private static final Set<Class<?>> PLAIN =
+      Set.of(Boolean.class, Integer.class, Long.class, Double.class, String.class, UUID.class);
+
   private final CommitContext child;
   private final CallMode mode;
   private final CallChanges changes;
@@ -206,7 +214,37 @@ public final class CallCommit {
       child.terminateIfFinished();
       return result;
     }
-    return HeldReply.of(
-        result, write, mode.pipelined() && keeper.rules().replicatesEachCall(), keeper, child);
+    return hold(result, write, keeper);
+  }
+
+  /** Holds a result without blocking. The turn of the call lasts until the reply, unless the call is pipelined. */
+  private HeldReply hold(
+      @Nullable Object result, CompletionStage<WriteOutcome> write, StateKeeper keeper) {
+    if (mode.pipelined() && keeper.rules().replicatesEachCall()) {
+      try {
+        return hold(keeper.copyOf(result), write, keeper, false);
+      } catch (SerializationException shared) {
+        ChildLog.LOG.trace("the next call waits, because it could change this result", shared);
+      }
+    }
+    return hold(result, write, keeper, true);
+  }
+
+  private HeldReply hold(
+      @Nullable Object result,
+      CompletionStage<WriteOutcome> write,
+      StateKeeper keeper,
+      boolean keepTurn) {
+    HeldReply reply = new HeldReply();
+    var unused = write.thenAcceptAsync(
+        outcome -> {
+          if (outcome.isSafe()) {
+            reply.complete(result);
+          } else {
+            reply.completeExceptionally(keeper.replication().unacknowledged(outcome));
+          }
+        },
+        child.replyExecutor(keepTurn, result == null || PLAIN.contains(result.getClass())));
+    return reply;
   }
 }

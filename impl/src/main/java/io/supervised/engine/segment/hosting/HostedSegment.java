@@ -39,6 +39,7 @@ public final class HostedSegment implements SegmentChildren {
   private final PendingOperations operations = new PendingOperations();
   private final RegistryStorage storage;
   private final SegmentStates states;
+  final PendingStateWrites pendingWrites;
   final SegmentClosing closing;
   private final IdleSegmentWaiter idle;
   final PassivationListener passivation;
@@ -50,15 +51,16 @@ public final class HostedSegment implements SegmentChildren {
     this.host = host;
     this.storage = new RegistryStorage(this);
     this.states = storage.states;
+    this.pendingWrites = states.pendingWrites();
     this.supervisor = new SegmentSupervisor(
         host.plan().declaredIn(number),
         grant,
-        new SegmentContext(storage, this, host.environment()));
+        new SegmentContext(storage, pendingWrites::write, this, host.environment()));
     this.closing = new SegmentClosing(
         host.threads(),
         host.plan().stateWriteTimeout(),
         storage.writes,
-        states.pendingWrites(),
+        pendingWrites,
         this::staysHere,
         () -> host.events().closed(number, requireOpenToken()));
     this.idle = new IdleSegmentWaiter(

@@ -23,14 +23,15 @@ public final class PendingStateWrites {
   /** The services needed from the rest of the node. No method blocks. */
   public interface WriteContext {
 
-    /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
-    void put(String child, ChildEntry state);
+    /**
+     * Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}.
+     *
+     * @param isNext whether a state of the child has been acknowledged since it started
+     */
+    void put(String child, ChildEntry state, boolean isNext);
 
-    /** Called when all members have a state of the child. */
-    default void acknowledged(String child) {}
-
-    /** Answered by {@link PendingStateWrites#retryWrite}, after a short delay. */
-    void retryLater(String child);
+    /** Runs a task after a short delay. */
+    void later(Runnable retry);
 
     boolean mayWrite();
 
@@ -43,6 +44,11 @@ public final class PendingStateWrites {
   private final WriteContext context;
   private final InFlightWrites writes = new InFlightWrites();
   private final Map<String, List<Waiter>> waiting = new HashMap<>();
+
+  /** For each running child, whether one of its states has been acknowledged since it started. */
+  private final Map<String, Boolean> established = new HashMap<>();
+
+  private boolean retired;
 
   private record Waiter(Version version, CompletableFuture<WriteOutcome> outcome) {}
 
@@ -59,6 +65,23 @@ public final class PendingStateWrites {
     return writes.isEmpty();
   }
 
+  void onChildStarted(String child) {
+    established.put(child, false);
+  }
+
+  void onChildStopped(String child) {
+    established.remove(child);
+  }
+
+  /** Called when this node holds the segment under another grant, to which all further outcomes are reported. */
+  void retire() {
+    retired = true;
+  }
+
+  boolean isRetired() {
+    return retired;
+  }
+
   /**
    * Starts to write a state. Completes with whether all members have it or a newer one of the same holder, or
    * immediately if there is no time to wait for them.
@@ -66,15 +89,19 @@ public final class PendingStateWrites {
   public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
     writes.add(child, state);
     if (!context.mayWait()) {
-      context.put(child, state);
+      put(child, state);
       return WriteOutcome.LEASE_LOST.completed();
     }
     CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
     waiting
-        .computeIfAbsent(child, none -> new ArrayList<>())
+        .computeIfAbsent(child, none -> new ArrayList<>(1))
         .add(new Waiter(state.written(), outcome));
-    context.put(child, state);
+    put(child, state);
     return outcome;
+  }
+
+  private void put(String child, ChildEntry state) {
+    context.put(child, state, established.getOrDefault(child, false));
   }
 
   /** Completes with whether all writes that callers are waiting for now have succeeded. */
@@ -100,20 +127,15 @@ public final class PendingStateWrites {
 
   private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
     if (toAll) {
-      context.acknowledged(child);
+      established.replace(child, true);
       answer(child, version, outcome);
       writes.done(child, version);
     } else if (!context.mayWrite()) {
       answer(child, version, WriteOutcome.LEASE_LOST); // callers must not wait for a lease
       writes.done(child, version);
     } else if (writes.isSettledBy(child, version)) {
-      context.retryLater(child);
+      context.later(() -> writes.of(child).ifPresent(last -> put(child, last)));
     }
-  }
-
-  /** Retries an unacknowledged write after a delay. */
-  public void retryWrite(String child) {
-    writes.of(child).ifPresent(last -> context.put(child, last));
   }
 
   /** The data grid has a newer entry. The write is refused, unless that entry is this holder's and a later write in flight will answer. */
@@ -141,7 +163,10 @@ public final class PendingStateWrites {
   }
 
   private void answer(String child, Version version, WriteOutcome outcome) {
-    List<Waiter> waiters = waiting.getOrDefault(child, new ArrayList<>());
+    List<Waiter> waiters = waiting.get(child);
+    if (waiters == null) {
+      return;
+    }
     for (Iterator<Waiter> each = waiters.iterator(); each.hasNext(); ) {
       Waiter next = each.next();
       if (next.version().compareTo(version) <= 0) {

@@ -3,7 +3,6 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.child.Thrown;
-import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
@@ -351,13 +350,7 @@ final class RegistryStorage implements SegmentStorage {
     segment.passivation.written(child, entry);
     host.groups().onEntry(child, entry);
     host.reader().learn(number, child, entry);
-    host.registry().commit(host.reader().key(number, child), entry, false);
-  }
-
-  @Override
-  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
-    assert host.threads().isCurrent();
-    return states.pendingWrites().write(child, state);
+    host.registry().committer().commit(host.reader().key(number, child), entry, false);
   }
 
   @Override

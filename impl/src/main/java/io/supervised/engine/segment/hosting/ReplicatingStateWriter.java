@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.thread.SerialExecutor;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
@@ -8,6 +9,7 @@ import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.Activation;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
 import java.util.Optional;
@@ -21,7 +23,10 @@ final class ReplicatingStateWriter implements StateWriter {
   private final SegmentHost host;
   private final int segment;
   private final SegmentStates states;
-  private final StartRequest activation;
+  private final StartRequest request;
+  private final Activation activation;
+  private final SerialExecutor decisions;
+  private final PendingStateWrites writes;
 
   /**
    * The version of the last change to the restored state, for as long as a newer one from a store may replace it;
@@ -32,45 +37,56 @@ final class ReplicatingStateWriter implements StateWriter {
   /** The restored state if the archive has it and the data grid need not, until another one is written; otherwise null. */
   private volatile @Nullable Snapshot archived;
 
+  private volatile @Nullable Snapshot lastRecord;
   private volatile boolean ownRecord;
   private volatile boolean opened;
 
   ReplicatingStateWriter(
-      SegmentHost host, int segment, SegmentStates states, StartRequest activation) {
+      SegmentHost host, int segment, SegmentStates states, StartRequest request) {
     this.host = host;
     this.segment = segment;
     this.states = states;
-    this.activation = activation;
+    this.request = request;
+    this.activation = request.activation();
+    this.decisions = host.threads().decisions();
+    this.writes = states.pendingWrites();
   }
 
   @Override
   public Snapshot open() {
-    HolderReader.CurrentState current = states.readFor(activation);
+    HolderReader.CurrentState current = states.readFor(request);
     Optional<ChildEntry> saved = current.entry();
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
     restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
-    Snapshot record =
-        saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
-    states.seen(activation.child(), record);
-    saved.ifPresent(this::found);
+    Snapshot record = saved.map(this::openWith).orElse(Snapshot.NONE);
+    lastRecord = record;
     if (!opened) {
       opened = true;
-      states.setMayHavePages(activation.child(), ownRecord);
+      states.setMayHavePages(request.child(), ownRecord);
     }
-    archived = current.archived() && !states.belongsInGrid(activation, record) && ownRecord
+    archived = current.archived() && !states.belongsInGrid(request, record) && ownRecord
         ? record
         : null;
     return record;
   }
 
-  /** Notes the entry from which the activation reads its record. */
-  void found(ChildEntry saved) {
-    ownRecord = saved.desired().startId().equals(activation.startId());
+  /** Returns the record with which the activation starts from a stored entry. */
+  Snapshot openWith(ChildEntry saved) {
+    Snapshot record = states.recordFor(request.startId(), saved);
+    ownRecord = saved.desired().startId().equals(request.startId());
+    lastRecord = record;
+    return record;
+  }
+
+  /** The last record that the activation has read or written; null before it has read one. */
+  @Nullable
+  Snapshot lastRecord() {
+    return lastRecord;
   }
 
   @Override
   public UUID startId() {
-    return activation.startId();
+    return request.startId();
   }
 
   @Override
@@ -84,19 +100,22 @@ final class ReplicatingStateWriter implements StateWriter {
       discardNewerState();
       restoredVersion = null;
     }
-    states.seen(activation.child(), state);
-    if (state.hasSameContent(archived)) {
-      return host.askDirectly(
-          segment,
-          WriteOutcome.LEASE_LOST,
-          holder -> holder.keepState(activation.child(), activation.token(), state));
+    lastRecord = state;
+    boolean stored = state.hasSameContent(archived);
+    if (!stored) {
+      archived = null;
     }
-    archived = null;
     Version unchangedSince = restoredVersion;
-    return host.askDirectly(
-        segment,
-        WriteOutcome.LEASE_LOST,
-        holder -> holder.writeState(activation.child(), activation.token(), state, unchangedSince));
+    return decisions.ask(
+        () -> {
+          if (writes.isRetired()) {
+            return WriteOutcome.ACTIVATION_ENDED.completed();
+          }
+          return stored
+              ? activation.keepState(request.token(), state)
+              : activation.writeState(request.token(), state, unchangedSince);
+        },
+        WriteOutcome.LEASE_LOST);
   }
 
   @Override
@@ -106,14 +125,14 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public void discardNewerState() {
-    String key = RegistryKey.stateOf(host.reader().key(segment, activation.child()));
+    String key = RegistryKey.stateOf(host.reader().key(segment, request.child()));
     try {
       newerState().ifPresent(lost -> {
         restoredVersion = null;
         host.events().stateDiscarded(key, lost);
       });
     } catch (RuntimeException unreadable) { // must not fail the write
-      SegmentLog.LOG.debugf(unreadable, "state of '%s' not read", activation.child());
+      SegmentLog.LOG.debugf(unreadable, "state of '%s' not read", request.child());
     }
   }
 
@@ -122,54 +141,50 @@ final class ReplicatingStateWriter implements StateWriter {
     return restored == null
         ? Optional.empty()
         : states
-            .readReplicated(activation.child())
+            .readReplicated(request.child())
             .filter(entry -> entry.decided().compareTo(restored) > 0);
   }
 
   /** The newest state that the activation may start with, apart from its {@link StateRow}. Blocks. */
   Optional<ChildEntry> storedState() {
-    return states.readFor(activation).entry();
+    return states.readFor(request).entry();
   }
 
   /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
   Optional<ChildEntry> reserve(Snapshot state) {
-    return host.ask(
-            segment,
-            Optional.<ChildEntry>empty(),
-            holder -> CompletableFuture.completedStage(
-                holder.reserveState(activation.child(), activation.token(), state)))
+    return decisions
+        .askLater(() -> CompletableFuture.completedStage(reserveNow(state)), Optional.empty())
         .join();
+  }
+
+  private Optional<ChildEntry> reserveNow(Snapshot state) {
+    return writes.isRetired() ? Optional.empty() : activation.reserveState(request.token(), state);
   }
 
   @Override
   public byte[] readPage(String page) {
-    return new StoredPages(host, segment, activation.child()).read(page);
+    return new StoredPages(host, segment, request.child()).read(page);
   }
 
   @Override
   public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
-    String name = RegistryLookup.pageName(segment, activation.child(), page);
-    states.setMayHavePages(activation.child(), true);
-    return host.ask(
-        segment,
-        WriteOutcome.LEASE_LOST,
-        holder -> holder
-            .reserveState(
-                activation.child(),
-                activation.token(),
-                new Snapshot(0, content).withOldestLineage())
-            .map(entry -> states.pendingWrites().write(name, entry))
-            .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed));
+    String name = RegistryLookup.pageName(segment, request.child(), page);
+    states.setMayHavePages(request.child(), true);
+    return decisions.askLater(
+        () -> reserveNow(new Snapshot(0, content).withOldestLineage())
+            .map(entry -> writes.write(name, entry))
+            .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed),
+        WriteOutcome.LEASE_LOST);
   }
 
   @Override
   public CompletionStage<Boolean> isTerminated() {
     return host.ask(segment, false, holder -> {
-      ChildEntry entry = holder.known(activation.child());
+      ChildEntry entry = holder.known(request.child());
       return CompletableFuture.completedStage(entry != null
           && entry.describesChild()
           && !entry.isPassivated()
-          && !(entry.shouldRun() && entry.desired().startId().equals(activation.startId())));
+          && !(entry.shouldRun() && entry.desired().startId().equals(request.startId())));
     });
   }
 }

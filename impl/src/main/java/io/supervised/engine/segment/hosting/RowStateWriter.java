@@ -10,16 +10,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /** Writes the states of one activation to their {@link StateRow} in transactions, and to the data grid after them. Thread-safe. */
-record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates states, UUID startId)
+record RowStateWriter(StateRow row, ReplicatingStateWriter grid, UUID startId)
     implements TransactionalWriter {
   @Override
   public Snapshot open() {
     Version version = reserve(Snapshot.NONE).written();
     ChildEntry claimed = row.claim(version, grid.storedState());
-    grid.found(claimed);
-    Snapshot record = states.recordFor(startId, claimed);
-    states.seen(row.child(), record);
-    return record;
+    return grid.openWith(claimed);
   }
 
   @Override

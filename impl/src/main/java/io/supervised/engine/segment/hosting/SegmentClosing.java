@@ -101,7 +101,7 @@ final class SegmentClosing {
    * because this node knows its own writes in flight.
    */
   void releaseIfWritten() {
-    if (staysHere.getAsBoolean() || (writes.isEmpty() && states.areDone())) {
+    if (leaving && (staysHere.getAsBoolean() || (writes.isEmpty() && states.areDone()))) {
       release();
     }
   }

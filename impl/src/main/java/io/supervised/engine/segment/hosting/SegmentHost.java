@@ -46,7 +46,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +69,7 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentReader reader;
 
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
+  private final SegmentCommits commits;
   private final RestoredStates restored;
   private final SegmentEnvironment environment = new HostEnvironment(this);
   private volatile @Nullable Function<HostedSegment, PassivationListener> passivation;
@@ -98,7 +98,8 @@ public final class SegmentHost implements AutoCloseable {
     this.groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
     this.commands = commands;
-
+    this.commits =
+        new SegmentCommits(registry.committer(), threads, state, reader, segments::get, events);
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
   }
 
@@ -136,6 +137,10 @@ public final class SegmentHost implements AutoCloseable {
 
   SegmentReader reader() {
     return reader;
+  }
+
+  SegmentCommits commits() {
+    return commits;
   }
 
   SegmentCommandSender commands() {
@@ -187,6 +192,9 @@ public final class SegmentHost implements AutoCloseable {
     threads.execute(() -> {
       HostedSegment present = segments.get(number);
       if (present == null || !present.supervisor().isUnderGrant(token)) {
+        if (present != null) {
+          present.pendingWrites.retire();
+        }
         present = new HostedSegment(number, token, this);
         segments.put(number, present);
       }
@@ -397,7 +405,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** The listener for the outcomes of these segments' writes. */
   public WriteListener writes() {
-    return new SegmentWriteListener(this);
+    return commits;
   }
 
   /** As {@link SegmentMaintenance#recovered}. */
@@ -423,56 +431,30 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Runs an action on a segment, if this node has it, on the thread of the segments. */
   void onHosted(int number, Consumer<HostedSegment> change) {
-    threads.execute(() -> ifHosted(number, change));
-  }
-
-  /** As {@link #onHosted}, through {@link SegmentThreads#dispatch}. */
-  void onHostedDirectly(int number, Consumer<HostedSegment> change) {
-    threads.dispatch(() -> ifHosted(number, change));
-  }
-
-  private void ifHosted(int number, Consumer<HostedSegment> change) {
-    HostedSegment present = segments.get(number);
-    if (present != null) {
-      change.accept(present);
-    }
+    threads.execute(() -> {
+      HostedSegment present = segments.get(number);
+      if (present != null) {
+        change.accept(present);
+      }
+    });
   }
 
   /** Asks a segment on the thread of the segments; completes with {@code absent} if this node does not have it, or the question fails. */
   <T> CompletableFuture<T> ask(
       int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
-    return ask(threads::execute, number, absent, question);
+    return threads.decisions().askLater(() -> answer(number, absent, question), absent);
   }
 
-  /** As {@link #ask}, through {@link SegmentThreads#dispatch}. */
-  <T> CompletableFuture<T> askDirectly(
+  /** As {@link #ask}, on the calling thread if no other decision is queued or running. */
+  private <T> CompletableFuture<T> askDirectly(
       int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
-    return ask(threads::dispatch, number, absent, question);
+    return threads.decisions().ask(() -> answer(number, absent, question), absent);
   }
 
-  private <T> CompletableFuture<T> ask(
-      Predicate<Runnable> submit,
-      int number,
-      T absent,
-      Function<SegmentSupervisor, CompletionStage<T>> question) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    boolean asked = submit.test(() -> {
-      try {
-        SegmentSupervisor present = find(number);
-        if (present == null) {
-          answer.complete(absent);
-        } else {
-          var unused = question.apply(present).thenAccept(answer::complete);
-        }
-      } catch (RuntimeException | Error failed) {
-        answer.complete(absent);
-        throw failed;
-      }
-    });
-    if (!asked) {
-      answer.complete(absent);
-    }
-    return answer;
+  private <T> CompletionStage<T> answer(
+      int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
+    SegmentSupervisor present = find(number);
+    return present == null ? CompletableFuture.completedStage(absent) : question.apply(present);
   }
 
   /** Fails the callers that wait for replication, and accepts no further tasks. */

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -9,8 +8,6 @@ import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
@@ -21,7 +18,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,23 +29,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Reads and writes the states of one segment's children. For the thread of the segments, except for reads. */
-final class SegmentStates implements PendingStateWrites.WriteContext {
-
-  private static final long WRITE_RETRY_MILLIS = 20;
+/** Reads and deletes the states of one segment's children, and creates their writers. For the thread of the segments, except for reads. */
+final class SegmentStates {
 
   /** Owns what remains of a terminated child, so that no child takes it for its state. */
   private static final UUID NO_START_ID = new UUID(0, 1);
 
   private final int segment;
   private final SegmentHost host;
-  private final PendingStateWrites pendingWrites = new PendingStateWrites(this);
+  private final PendingStateWrites pendingWrites;
 
-  /** The last record that each running activation has read or written. */
-  private final Map<String, Snapshot> running = new ConcurrentHashMap<>();
-
-  /** The running children of which a state has been acknowledged since they started. */
-  private final Set<String> established = new HashSet<>();
+  /** The writer of each running activation. */
+  private final Map<String, ReplicatingStateWriter> running = new HashMap<>();
 
   /** The running children that have started without a record and have written no page, so that a termination need not look for pages. */
   private final Set<String> withoutPages = ConcurrentHashMap.newKeySet();
@@ -59,6 +51,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   SegmentStates(int segment, SegmentHost host) {
     this.segment = segment;
     this.host = host;
+    this.pendingWrites = host.commits().of(segment, lookedUp::remove);
   }
 
   PendingStateWrites pendingWrites() {
@@ -131,9 +124,12 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   }
 
   StateWriter writerFor(StartRequest activation) {
+    assert host.threads().isCurrent();
     ReplicatingStateWriter grid = new ReplicatingStateWriter(host, segment, this, activation);
+    running.put(activation.child(), grid);
+    pendingWrites.onChildStarted(activation.child());
     return row(activation.child(), activation.spec())
-        .<StateWriter>map(row -> new RowStateWriter(row, grid, this, activation.startId()))
+        .<StateWriter>map(row -> new RowStateWriter(row, grid, activation.startId()))
         .orElse(grid);
   }
 
@@ -163,16 +159,11 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
             : CompletableFuture.completedStage(false));
   }
 
-  /** Notes that an activation has read or written a record; for any thread. */
-  void seen(String child, Snapshot record) {
-    running.put(child, record);
-  }
-
   /** Records that the child currently has no activation here. */
   void onChildStopped(String child) {
     assert host.threads().isCurrent();
     running.remove(child);
-    established.remove(child);
+    pendingWrites.onChildStopped(child);
     withoutPages.remove(child);
   }
 
@@ -193,7 +184,8 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   /** The action that deletes the record of a terminated child, and reports its outbox unless a running activation drains that. */
   Runnable deletionOfTerminated(String child, StoredSpec spec, Version version) {
-    Snapshot known = running.get(child);
+    ReplicatingStateWriter writer = running.get(child);
+    Snapshot known = writer == null ? null : writer.lastRecord();
     boolean mayHavePages = !withoutPages.contains(child);
     if (known != null) {
       return () -> delete(child, spec, version, known, Ledger.remainderOf(known), mayHavePages);
@@ -255,45 +247,5 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     return writer.equals(startId)
         ? own
         : Ledger.remainderOf(stored.stateOf(writer)).replaceIn(own);
-  }
-
-  @Override
-  public void put(String child, ChildEntry state) {
-    assert host.threads().isCurrent();
-    String key = RegistryKey.stateOf(host.reader().key(segment, child));
-    boolean isNext = established.contains(child);
-    lookedUp.remove(child);
-    Runnable write = () -> host.registry().commit(key, state, isNext);
-    if (!Batch.runAtEnd(write)) { // without holding up the other segments
-      write.run();
-    }
-  }
-
-  @Override
-  public void acknowledged(String child) {
-    assert host.threads().isCurrent();
-    if (running.containsKey(child)) {
-      established.add(child);
-    }
-  }
-
-  @Override
-  public void retryLater(String child) {
-    host.threads().after(WRITE_RETRY_MILLIS, () -> pendingWrites.retryWrite(child));
-  }
-
-  @Override
-  public boolean mayWrite() {
-    return WriteRule.mayWrite(host.state(), segment);
-  }
-
-  @Override
-  public boolean mayWait() {
-    return host.state().hasQuorum();
-  }
-
-  @Override
-  public boolean mayAcknowledge(GridView before, GridView after) {
-    return WriteRule.mayAcknowledge(host.state(), segment, before, after);
   }
 }

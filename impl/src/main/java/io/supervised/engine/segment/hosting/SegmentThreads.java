@@ -40,7 +40,7 @@ public final class SegmentThreads implements AutoCloseable {
    */
   public SegmentThreads(String prefix, Executor replying, Executor comparing, Scheduler timer) {
     this.deciding = single(prefix + "segments");
-    this.decisions = new SerialExecutor(deciding);
+    this.decisions = new SerialExecutor(deciding, SegmentLog.LOG::failed);
     this.reading = single(prefix + "reader");
     this.polling = single(prefix + "poller");
     this.replying = replying;
@@ -67,32 +67,17 @@ public final class SegmentThreads implements AutoCloseable {
 
   /** Runs a task after those submitted before it; false if it will never run, because the node has stopped. */
   public boolean execute(Runnable task) {
-    return submit(decisions::execute, task);
+    return decisions.execute(task);
   }
 
-  /** As {@link #execute}, but the caller may run the task itself, under the conditions of {@link SerialExecutor#dispatch}. */
-  boolean dispatch(Runnable task) {
-    return submit(decisions::dispatch, task);
+  /** Runs the tasks of {@link #execute}. */
+  SerialExecutor decisions() {
+    return decisions;
   }
 
-  /** For assertions: whether the caller is within a task of {@link #execute} or {@link #dispatch}. */
+  /** For assertions: whether the caller is within a task of the {@link #decisions}. */
   public boolean isCurrent() {
     return decisions.isCurrent();
-  }
-
-  private static boolean submit(Executor executor, Runnable task) {
-    try {
-      executor.execute(() -> {
-        try {
-          task.run();
-        } catch (RuntimeException | Error failed) {
-          SegmentLog.LOG.failed(failed);
-        }
-      });
-      return true;
-    } catch (RejectedExecutionException ended) {
-      return false;
-    }
   }
 
   /** Runs a task on the thread of the segments after a delay. */
@@ -124,15 +109,23 @@ public final class SegmentThreads implements AutoCloseable {
    */
   void poll(Object subject, Runnable read) {
     if (pendingPolls.add(subject)) {
-      submit(polling, () -> {
-        try {
-          read.run();
-        } catch (RuntimeException unreachable) {
-          SegmentLog.LOG.debugf(unreachable, "poll of %s failed", subject);
-        } finally {
-          pendingPolls.remove(subject);
-        }
-      });
+      try {
+        polling.execute(() -> runPoll(subject, read));
+      } catch (RejectedExecutionException ended) {
+        SegmentLog.LOG.trace("nothing is polled after the end of the node", ended);
+      }
+    }
+  }
+
+  private void runPoll(Object subject, Runnable read) {
+    try {
+      read.run();
+    } catch (RuntimeException unreachable) {
+      SegmentLog.LOG.debugf(unreachable, "poll of %s failed", subject);
+    } catch (Error failed) {
+      SegmentLog.LOG.failed(failed);
+    } finally {
+      pendingPolls.remove(subject);
     }
   }
 

@@ -2,7 +2,6 @@ package io.supervised.engine.base.thread;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +21,8 @@ class SerialExecutorTest {
   private static final int TASKS = 5_000;
 
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
-  private final SerialExecutor serial = new SerialExecutor(thread);
+  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private final SerialExecutor serial = new SerialExecutor(thread, failures::add);
   private final List<String> ran = new CopyOnWriteArrayList<>();
 
   @AfterEach
@@ -33,10 +32,10 @@ class SerialExecutorTest {
 
   @Test
   void the_caller_runs_a_dispatched_task_while_the_executor_is_idle_even_after_a_failure() {
-    assertThatThrownBy(() -> serial.dispatch(() -> {
-          throw new IllegalStateException();
-        }))
-        .isInstanceOf(IllegalStateException.class);
+    serial.dispatch(() -> {
+      throw new IllegalStateException();
+    });
+    assertThat(failures).singleElement().isInstanceOf(IllegalStateException.class);
     serial.dispatch(() -> ran.add(Thread.currentThread().getName()));
     assertThat(ran).containsExactly(Thread.currentThread().getName());
   }
@@ -62,8 +61,10 @@ class SerialExecutorTest {
   @Test
   void nothing_is_dispatched_after_the_shutdown() {
     thread.shutdown();
-    assertThatThrownBy(() -> serial.dispatch(() -> ran.add("late")))
-        .isInstanceOf(RejectedExecutionException.class);
+    assertThat(serial.dispatch(() -> ran.add("late"))).isFalse();
+    assertThat(serial.ask(() -> CompletableFuture.completedStage("late"), "unasked"))
+        .isCompletedWithValue("unasked");
+    assertThat(ran).isEmpty();
   }
 
   @Test

@@ -25,6 +25,7 @@ class PendingStateWritesTest {
   private static final GridView NEXT_GRID = new GridView(2, Set.of());
 
   private final List<String> trace = new ArrayList<>();
+  private final List<Runnable> retries = new ArrayList<>();
   private boolean leased = true;
   private boolean hasQuorum = true; // is lost before the lease
   private final PendingStateWrites states = new PendingStateWrites(new RecordingContext());
@@ -68,11 +69,24 @@ class PendingStateWritesTest {
     CompletableFuture<WriteOutcome> outcome = write(1);
     states.written("x", version(1), SegmentFixture.GRID, NEXT_GRID);
     assertThat(outcome).isNotDone();
-    assertThat(trace).containsExactly("put 1", "again x");
-    states.retryWrite("x");
-    assertThat(trace).endsWith("put 1");
+    assertThat(trace).containsExactly("put 1");
+    retries.remove(0).run();
+    assertThat(trace).containsExactly("put 1", "put 1");
     written(1);
     assertThat(outcome).isCompletedWithValue(WriteOutcome.REPLICATED);
+  }
+
+  @Test
+  void only_a_write_that_follows_an_acknowledged_one_of_the_running_child_counts_as_next() {
+    states.onChildStarted("x");
+    assertThat(List.of(write(1), write(2))).noneMatch(CompletableFuture::isDone);
+    written(2);
+    assertThat(write(3)).isNotDone();
+    states.onChildStopped("x");
+    written(3);
+    assertThat(write(4)).isNotDone();
+
+    assertThat(trace).containsExactly("put 1", "put 2", "next 3", "put 4");
   }
 
   @Test
@@ -148,13 +162,13 @@ class PendingStateWritesTest {
   private final class RecordingContext implements PendingStateWrites.WriteContext {
 
     @Override
-    public void put(String child, ChildEntry state) {
-      trace.add("put " + state.written().sequence());
+    public void put(String child, ChildEntry state, boolean isNext) {
+      trace.add((isNext ? "next " : "put ") + state.written().sequence());
     }
 
     @Override
-    public void retryLater(String child) {
-      trace.add("again " + child);
+    public void later(Runnable retry) {
+      retries.add(retry);
     }
 
     @Override

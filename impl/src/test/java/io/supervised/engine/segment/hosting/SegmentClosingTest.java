@@ -68,10 +68,10 @@ class SegmentClosingTest {
   private static final class StubContext implements PendingStateWrites.WriteContext {
 
     @Override
-    public void put(String child, ChildEntry state) {}
+    public void put(String child, ChildEntry state, boolean isNext) {}
 
     @Override
-    public void retryLater(String child) {}
+    public void later(Runnable retry) {}
 
     @Override
     public boolean mayWrite() {
