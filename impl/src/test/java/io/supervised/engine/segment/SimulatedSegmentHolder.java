@@ -276,15 +276,15 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   private final class StateWriteContext implements PendingStateWrites.WriteContext {
 
     @Override
-    public void put(String child, ChildEntry state) {
+    public void put(String child, ChildEntry state, boolean isNext) {
       writeLater(
           () -> simulation.stateWritten(segment, state),
           after -> states.written(child, state.written(), GRID, after));
     }
 
     @Override
-    public void retryLater(String child) {
-      later(() -> states.retryWrite(child));
+    public void later(Runnable retry) {
+      SimulatedSegmentHolder.this.later(retry);
     }
 
     @Override

@@ -153,7 +153,7 @@ final class ReplicatingStateWriter implements StateWriter {
   /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
   Optional<ChildEntry> reserve(Snapshot state) {
     return decisions
-        .askLater(() -> CompletableFuture.completedStage(reserveNow(state)), Optional.empty())
+        .askLater(() -> CompletableFuture.completedStage(reserveNow(state)), Optional.<ChildEntry>empty())
         .join();
   }
 
