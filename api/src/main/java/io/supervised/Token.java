@@ -1,6 +1,5 @@
 package io.supervised;
 
-import java.util.Comparator;
 
 /**
  * The fencing token of one activation of a child: of two activations of the same name, the later one has the greater
@@ -17,14 +16,16 @@ import java.util.Comparator;
 public record Token(long round, String proposer, long grant, long restart)
     implements Comparable<Token> {
 
-  private static final Comparator<Token> ORDER = Comparator.comparingLong(Token::round)
-      .thenComparing(Token::proposer)
-      .thenComparingLong(Token::grant)
-      .thenComparingLong(Token::restart);
-
   @Override
   public int compareTo(Token other) {
-    return ORDER.compare(this, other);
+    int order = Long.compare(round, other.round);
+    if (order == 0 && !proposer.equals(other.proposer)) {
+      order = proposer.compareTo(other.proposer);
+    }
+    if (order == 0) {
+      order = Long.compare(grant, other.grant);
+    }
+    return order != 0 ? order : Long.compare(restart, other.restart);
   }
 
   /** Returns the usual text of a record. It is built directly for speed, because each log message of a child includes it. */

@@ -2,7 +2,6 @@ package io.supervised.engine.child;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.Pipelined;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallCommit;
@@ -270,7 +269,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     StateKeeper keeper = child.keeper();
     if (keeper != null
         && keeper.rules().replicatesEachCall()
-        && child.bean().type().isAnnotationPresent(Pipelined.class)) {
+        && modes.isPipelined()) {
       keeper.replication().awaitEarlierWrites();
     }
   }

@@ -115,15 +115,20 @@ public final class ContainerReplica implements DirectWrites.Replica {
   }
 
   @Override
-  public byte @Nullable [] get(String key) {
-    CacheEntry<?, ?> entry = container.peek(partitioner.getSegment(key), key);
+  public int segmentOf(String key) {
+    return partitioner.getSegment(key);
+  }
+
+  @Override
+  public byte @Nullable [] get(int segment, String key) {
+    CacheEntry<?, ?> entry = container.peek(segment, key);
     return entry == null ? null : bytesOf(entry.getValue());
   }
 
   @Override
-  public void putIfNewer(String key, byte[] entry) {
+  public void putIfNewer(int segment, String key, byte[] entry) {
     container.put(
-        partitioner.getSegment(key),
+        segment,
         key,
         new WrappedByteArray(entry),
         EmbeddedMetadata.EMPTY,

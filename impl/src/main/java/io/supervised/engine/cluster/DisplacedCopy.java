@@ -137,7 +137,7 @@ public final class DisplacedCopy {
 
   private void putIfNewer(String key, byte[] entry) {
     if (EntryCodec.isNewer(entry, replica.get(key))) {
-      replica.putIfNewer(key, entry);
+      replica.putIfNewer(replica.segmentOf(key), key, entry);
       replica.journal(key, entry, () -> {}); // a compaction may have dropped it
     }
   }

@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +37,15 @@ public final class EntryCodec {
   /** Precedes the desired state, with the fields of {@link SupervisionHistory#LEVEL}. A passivated child has no room for them at its end. */
   private static final int EXTENDED = 7;
 
-  private static final int VERSION_HEX_LENGTH = 4 * 16 + 32;
+  /** Room for an entry without its state, so that the state is copied into the buffer only once. */
+  private static final int USUAL_BYTES = 256;
 
   private EntryCodec() {}
 
   /** Encodes an entry. */
   public static byte[] of(ChildEntry entry) {
-    WireOutput out = new WireOutput(192);
+    WireOutput out = new WireOutput(USUAL_BYTES
+        + (entry.desired() instanceof DesiredState.SavedState saved ? saved.state().bytes().length : 0));
     out.writeByte(FORMAT);
     write(entry.decided(), out);
     write(entry.written(), out);
@@ -177,21 +178,7 @@ public final class EntryCodec {
    * letters. An entry that this version cannot read has the greatest text.
    */
   public static String newness(byte[] entry) {
-    return EntryVersions.of(entry)
-        .map(read -> newness(read.decided()) + newness(read.written()))
-        .orElse("f".repeat(2 * VERSION_HEX_LENGTH));
-  }
-
-  private static String newness(Version version) {
-    Token grant = version.grant();
-    String proposer = grant.proposer().replace("-", "");
-    HexFormat hex = HexFormat.of();
-    return hex.toHexDigits(grant.round())
-        + "0".repeat(Math.max(0, 32 - proposer.length()))
-        + proposer
-        + hex.toHexDigits(grant.grant())
-        + hex.toHexDigits(grant.restart())
-        + hex.toHexDigits(version.sequence());
+    return EntryVersions.text(entry);
   }
 
   /** Whether two entries of a key were written by one activation; false if one of them can't be read. */

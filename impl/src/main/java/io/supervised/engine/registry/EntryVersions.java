@@ -17,6 +17,13 @@ public record EntryVersions(Version decided, Version written) {
   private static final int PROPOSER = Long.BYTES + Short.BYTES;
   private static final int NUMBERS_OF_GRANT = 2;
   private static final int NUMBERS_OF_VERSION = 3;
+
+  /** The hexadecimal digits of a proposer, which is a UUID. */
+  private static final int PROPOSER_DIGITS = 32;
+
+  private static final int VERSION_DIGITS = 2 * (1 + NUMBERS_OF_VERSION) * Long.BYTES + PROPOSER_DIGITS;
+  private static final String DIGITS = "0123456789abcdef";
+
   /** Empty if the entry is damaged or has a later format. */
   public static Optional<EntryVersions> of(byte[] entry) {
     try {
@@ -48,6 +55,38 @@ public record EntryVersions(Version decided, Version written) {
   /** Whether an entry was written under a later grant than another. */
   static boolean hasLaterGrant(byte[] entry, byte[] other) {
     return compareWritten(entry, other, NUMBERS_OF_GRANT) > 0;
+  }
+
+  /** Implements {@link EntryCodec#newness}. */
+  static String text(byte[] entry) {
+    if (!isReadable(entry)) {
+      return "f".repeat(2 * VERSION_DIGITS);
+    }
+    StringBuilder text = new StringBuilder(2 * VERSION_DIGITS);
+    appendVersion(entry, DECIDED, text);
+    appendVersion(entry, end(entry, DECIDED), text);
+    return text.toString();
+  }
+
+  private static void appendVersion(byte[] entry, int version, StringBuilder text) {
+    appendHex(entry, version, version + Long.BYTES, text);
+    int start = text.length();
+    int numbers = endOfProposer(entry, version);
+    for (int at = version + PROPOSER; at < numbers; at++) {
+      if (entry[at] != '-') {
+        text.append((char) entry[at]);
+      }
+    }
+    while (text.length() < start + PROPOSER_DIGITS) {
+      text.insert(start, '0');
+    }
+    appendHex(entry, numbers, end(entry, version), text);
+  }
+
+  private static void appendHex(byte[] bytes, int from, int to, StringBuilder text) {
+    for (int at = from; at < to; at++) {
+      text.append(DIGITS.charAt(bytes[at] >> 4 & 0xF)).append(DIGITS.charAt(bytes[at] & 0xF));
+    }
   }
 
   private static int compareWritten(byte[] entry, byte[] other, int numbers) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.Pipelined;
 import io.supervised.Stateful;
 import io.supervised.engine.base.stub.MethodTable;
 import java.lang.reflect.Method;
@@ -13,12 +14,18 @@ import org.jspecify.annotations.Nullable;
 /** The {@link CallMode}s of one bean, each computed once. Thread-safe. */
 public final class CallModes {
   private final Class<?> bean;
+  private final boolean pipelined;
   private final Map<Method, CallMode> modes = new ConcurrentHashMap<>();
 
   private volatile @Nullable Boolean concurrentWriters;
 
   public CallModes(Class<?> bean) {
     this.bean = bean;
+    this.pipelined = bean.isAnnotationPresent(Pipelined.class);
+  }
+
+  public boolean isPipelined() {
+    return pipelined;
   }
 
   public CallMode of(Method method) {

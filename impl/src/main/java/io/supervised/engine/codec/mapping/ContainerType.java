@@ -180,7 +180,7 @@ record ContainerType(
     } else if (type.shape.equals(LIST_OF.shape)) {
       // The results of List.of and Stream.toList differ only in this.
       List<?> list = (List<?>) object;
-      return list.stream().allMatch(Objects::nonNull) && List.copyOf(list) == list
+      return !hasNull(list) && List.copyOf(list) == list
           ? NULL_HOSTILE_LIST
           : type;
     }
@@ -189,6 +189,16 @@ record ContainerType(
                 || queue.remainingCapacity() + queue.size() > MAX_ARRAY_CAPACITY)
         ? null
         : type;
+  }
+
+  /** {@code contains(null)} would throw for some lists. */
+  private static boolean hasNull(List<?> list) {
+    for (int at = 0; at < list.size(); at++) {
+      if (list.get(at) == null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static boolean hasSubtypeOf(Class<?> type) {

@@ -66,10 +66,17 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     @Nullable
     Topology stableTopology();
 
-    byte @Nullable [] get(String key);
+    /** The segment of a key, which a child's entry and its state share. */
+    int segmentOf(String key);
+
+    byte @Nullable [] get(int segment, String key);
+
+    default byte @Nullable [] get(String key) {
+      return get(segmentOf(key), key);
+    }
 
     /** Writes an entry, unless a newer one is present or this node has no copy of its segment. */
-    void putIfNewer(String key, byte[] entry);
+    void putIfNewer(int segment, String key, byte[] entry);
 
     /** Runs {@code done} once a store that belongs to this node has the entry, or is failing. */
     void journal(String key, byte[] entry, Runnable done);
@@ -257,7 +264,8 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   private void send(List<UUID> nodes, long id, byte[] frame) {
     for (UUID node : nodes) {
-      if (!node.equals(self) && (queue(node).isFull() || !queue(node).send(frame))) {
+      SendQueue queue = node.equals(self) ? null : queue(node);
+      if (queue != null && (queue.isFull() || !queue.send(frame))) {
         fail(id);
       }
     }
@@ -380,21 +388,25 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private void apply(long topology, String key, Supplier<byte[]> next, IntConsumer reply) {
     Replica local = replica;
     byte[] entry;
+    boolean present;
     try {
       if (local == null || !isCurrent(topology)) {
         reply.accept(REFUSED);
         return;
       }
       entry = next.get();
-      if (!EntryCodec.hasLaterHolder(local.get(RegistryKey.childOf(key)), entry)) {
-        local.putIfNewer(key, entry);
+      String child = RegistryKey.childOf(key);
+      int segment = local.segmentOf(child);
+      if (!EntryCodec.hasLaterHolder(local.get(segment, child), entry)) {
+        local.putIfNewer(segment, key, entry);
       }
+      present = Arrays.equals(local.get(segment, key), entry);
     } catch (RuntimeException unusable) { // such as a delta for another base
       RegistryLog.REPLICA_LOG.debugf(unusable, "'%s' is not written directly", key);
       reply.accept(REFUSED);
       return;
     }
-    if (Arrays.equals(local.get(key), entry) && isCurrent(topology)) {
+    if (present && isCurrent(topology)) {
       notifyObservers(key, entry);
       local.journal(key, entry, () -> reply.accept(CONFIRMED));
     } else {

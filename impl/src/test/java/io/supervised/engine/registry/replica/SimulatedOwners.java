@@ -76,13 +76,18 @@ final class SimulatedOwners {
     }
 
     @Override
-    public byte @Nullable [] get(String key) {
+    public int segmentOf(String key) {
+      return 0;
+    }
+
+    @Override
+    public byte @Nullable [] get(int segment, String key) {
       onStep.run();
       return entries.get(key);
     }
 
     @Override
-    public void putIfNewer(String key, byte[] entry) {
+    public void putIfNewer(int segment, String key, byte[] entry) {
       onStep.run();
       entries.merge(
           key, entry, (present, next) -> EntryCodec.isNewer(present, next) ? present : next);
