@@ -4,13 +4,24 @@ import static io.supervised.engine.base.stub.StubMessages.MESSAGES;
 
 import io.supervised.Child;
 import io.supervised.engine.base.stub.ResultFlow.Use;
-import java.lang.reflect.Array;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a lambda that makes one call on a child into data, by running it on a recording stub. */
 public final class Recorder {
+
+  /** What a recording returns for each primitive type. */
+  private static final Map<Class<?>, Object> ZEROS = Map.of(
+      boolean.class, false,
+      char.class, '\0',
+      byte.class, (byte) 0,
+      short.class, (short) 0,
+      int.class, 0,
+      long.class, 0L,
+      float.class, 0f,
+      double.class, 0d);
 
   /**
    * One call on a child, for example {@code Cart::total}.
@@ -61,7 +72,7 @@ public final class Recorder {
     // The comparison finds conversions that need no instruction, such as from char to int.
     if (recording.use != Use.IGNORED
         && (recording.use == Use.PROCESSED
-            || !Objects.equals(value, Recording.defaultValue(method.getReturnType())))) {
+            || !Objects.equals(value, ZEROS.get(method.getReturnType())))) {
       throw MESSAGES.usedResult(method.getName(), null);
     }
     return new RecordedQuery(recording.content(), recording.use == Use.IGNORED, value);
@@ -93,7 +104,7 @@ public final class Recorder {
       if (query != null && method.getReturnType() != void.class) {
         use = CallSites.useOfResult(query, stub.getClass());
       }
-      return defaultValue(method.getReturnType());
+      return ZEROS.get(method.getReturnType());
     }
 
     @Override
@@ -119,12 +130,6 @@ public final class Recorder {
         throw MESSAGES.noCall(type.type().getName());
       }
       return content;
-    }
-
-    private static @Nullable Object defaultValue(Class<?> result) {
-      return result.isPrimitive() && result != void.class
-          ? Array.get(Array.newInstance(result, 1), 0)
-          : null;
     }
   }
 }

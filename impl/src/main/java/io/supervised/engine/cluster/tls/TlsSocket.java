@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +28,9 @@ final class TlsSocket extends Socket {
   private static final int LINGER_MILLIS = 200;
   private static final int MAX_DRAINED_BYTES = 16_384;
 
+  /** Unbuffered, TLS makes one system call for the header of each record, and another for its content. */
+  private static final int READ_BUFFER_BYTES = 64 << 10;
+
   private final SSLContext context;
   private final boolean clientMode;
   private final Object handshake =
@@ -46,7 +50,9 @@ final class TlsSocket extends Socket {
 
   @Override
   public InputStream getInputStream() throws IOException {
-    return isLayer() ? super.getInputStream() : secured().getInputStream();
+    return isLayer()
+        ? new BufferedInputStream(super.getInputStream(), READ_BUFFER_BYTES)
+        : secured().getInputStream();
   }
 
   @Override
