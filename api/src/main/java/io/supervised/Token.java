@@ -1,6 +1,5 @@
 package io.supervised;
 
-
 /**
  * The fencing token of one activation of a child: of two activations of the same name, the later one has the greater
  * token. A resource that remembers the greatest token it has seen, and refuses smaller ones, is safe from an owner that

@@ -72,7 +72,9 @@ public final class NodeMeters {
 
   /** The attempts to write an entry through Infinispan instead of straight to its owners, since the node has joined. */
   public long gridWrites() {
-    return slot.current().map(node -> node.parts().registry.committer().gridWrites()).orElse(0L);
+    return slot.current()
+        .map(node -> node.parts().registry.committer().gridWrites())
+        .orElse(0L);
   }
 
   /** The parked reminders and messages of this node's children, including the passivated ones. */

@@ -267,9 +267,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Override
   public void awaitOutput() {
     StateKeeper keeper = child.keeper();
-    if (keeper != null
-        && keeper.rules().replicatesEachCall()
-        && modes.isPipelined()) {
+    if (keeper != null && keeper.rules().replicatesEachCall() && modes.isPipelined()) {
       keeper.replication().awaitEarlierWrites();
     }
   }

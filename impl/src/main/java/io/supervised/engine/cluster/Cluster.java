@@ -247,7 +247,9 @@ public final class Cluster {
     ContainerReplica replica = map.replica();
     commitTargets = new CommitTargets(
         direct,
-        options.store().isPresent() ? options.store().get() : CommitTargets.Storage.NONE,
+        options.store().isPresent()
+            ? options.store().get()::storage
+            : () -> CommitTargets.Storage.NONE,
         replica::view);
     replica.attach();
     new DisplacedCopy(cache, replica, map, events::verdict, senders).attach();

@@ -127,14 +127,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
 
   @Override
   public void putIfNewer(int segment, String key, byte[] entry) {
-    container.put(
-        segment,
-        key,
-        new WrappedByteArray(entry),
-        EmbeddedMetadata.EMPTY,
-        null,
-        -1,
-        -1);
+    container.put(segment, key, new WrappedByteArray(entry), EmbeddedMetadata.EMPTY, null, -1, -1);
   }
 
   @Override

@@ -6,9 +6,10 @@ import java.util.function.Supplier;
 /**
  * Where the {@link Committer} sends an entry. Both targets are thread-safe, and neither their methods nor the callbacks may block.
  *
+ * @param storage supplies the store as it is at present, since it starts after the data grid
  * @param view supplies the nodes that hold the data grid at present
  */
-public record CommitTargets(Owners owners, Storage storage, Supplier<GridView> view) {
+public record CommitTargets(Owners owners, Supplier<Storage> storage, Supplier<GridView> view) {
 
   /** The nodes that keep a copy of a key. */
   @FunctionalInterface

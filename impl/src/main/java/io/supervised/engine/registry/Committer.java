@@ -63,7 +63,9 @@ public final class Committer implements AutoCloseable {
       return;
     }
     try {
-      new Write(opened, key, entry, EntryCodec.of(entry), opened.targets().view().get()).replicate();
+      new Write(
+              opened, key, entry, EntryCodec.of(entry), opened.targets().view().get())
+          .replicate();
     } catch (RuntimeException | Error failure) {
       grid.retry(key, entry, failure);
     }
@@ -104,7 +106,7 @@ public final class Committer implements AutoCloseable {
 
     private void onReplies(boolean confirmed) {
       if (confirmed) {
-        orRetry(() -> to.targets().storage().writeThrough(key, frame, this::confirm));
+        orRetry(() -> to.targets().storage().get().writeThrough(key, frame, this::confirm));
       } else {
         grid.put(key, entry);
       }
@@ -116,6 +118,7 @@ public final class Committer implements AutoCloseable {
         GridView after = to.targets().view().get();
         to.targets()
             .storage()
+            .get()
             .confirm(
                 key,
                 frame,

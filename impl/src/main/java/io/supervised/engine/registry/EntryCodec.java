@@ -45,7 +45,9 @@ public final class EntryCodec {
   /** Encodes an entry. */
   public static byte[] of(ChildEntry entry) {
     WireOutput out = new WireOutput(USUAL_BYTES
-        + (entry.desired() instanceof DesiredState.SavedState saved ? saved.state().bytes().length : 0));
+        + (entry.desired() instanceof DesiredState.SavedState saved
+            ? saved.state().bytes().length
+            : 0));
     out.writeByte(FORMAT);
     write(entry.decided(), out);
     write(entry.written(), out);

@@ -21,7 +21,8 @@ public record EntryVersions(Version decided, Version written) {
   /** The hexadecimal digits of a proposer, which is a UUID. */
   private static final int PROPOSER_DIGITS = 32;
 
-  private static final int VERSION_DIGITS = 2 * (1 + NUMBERS_OF_VERSION) * Long.BYTES + PROPOSER_DIGITS;
+  private static final int VERSION_DIGITS =
+      2 * (1 + NUMBERS_OF_VERSION) * Long.BYTES + PROPOSER_DIGITS;
   private static final String DIGITS = "0123456789abcdef";
 
   /** Empty if the entry is damaged or has a later format. */

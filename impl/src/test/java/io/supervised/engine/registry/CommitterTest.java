@@ -29,7 +29,9 @@ class CommitterTest {
       }
     };
     committer.open(
-        map, new CommitTargets((key, entry, outcome) -> sent.add(outcome), strict, map::view), listener);
+        map,
+        new CommitTargets((key, entry, outcome) -> sent.add(outcome), () -> strict, map::view),
+        listener);
     committer.commit("x", TestEntries.started(1, 1), false);
   }
 

@@ -36,11 +36,11 @@ public final class InMemoryReplicatedMap implements ReplicatedMap {
   volatile @Nullable List<String> direct;
 
   /** For a registry without a store, whose writes all go through its map. */
-  public static final CommitTargets INDIRECT =
-      new CommitTargets((key, entry, outcome) -> false, CommitTargets.Storage.NONE, () -> GridView.NONE);
+  public static final CommitTargets INDIRECT = new CommitTargets(
+      (key, entry, outcome) -> false, () -> CommitTargets.Storage.NONE, () -> GridView.NONE);
 
   CommitTargets targets() {
-    return new CommitTargets(this::writeDirectly, CommitTargets.Storage.NONE, this::view);
+    return new CommitTargets(this::writeDirectly, () -> CommitTargets.Storage.NONE, this::view);
   }
 
   private boolean writeDirectly(String key, byte[] entry, CommitTargets.Outcome outcome) {

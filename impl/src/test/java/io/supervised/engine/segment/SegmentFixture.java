@@ -101,7 +101,9 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   SegmentFixture(long grant, ClusterNode self, DeclaredChild... declared) {
     this.self = self;
     this.segment = new SegmentSupervisor(
-        List.of(declared), SampleEntries.token(grant, 0), new SegmentContext(this, this::writeState, this, this));
+        List.of(declared),
+        SampleEntries.token(grant, 0),
+        new SegmentContext(this, this::writeState, this, this));
   }
 
   /** A segment in which a child runs. */

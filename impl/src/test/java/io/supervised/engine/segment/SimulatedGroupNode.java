@@ -50,8 +50,8 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
   }
 
   void open(String child, Token grant, DeclaredChild declared) {
-    SegmentSupervisor segment =
-        new SegmentSupervisor(List.of(declared), grant, new SegmentContext(this, this::writeState, this, this));
+    SegmentSupervisor segment = new SegmentSupervisor(
+        List.of(declared), grant, new SegmentContext(this, this::writeState, this, this));
     segments.put(child, segment);
     segment.open();
     later(() -> {

@@ -52,7 +52,9 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
     this.simulation = simulation;
     this.self = new ClusterNode("node" + segment, new UUID(segment, grant));
     this.supervisor = new SegmentSupervisor(
-        List.of(), new Token(9, "p", grant, 0), new SegmentContext(this, this::writeState, this, this));
+        List.of(),
+        new Token(9, "p", grant, 0),
+        new SegmentContext(this, this::writeState, this, this));
   }
 
   int segment() {

@@ -14,14 +14,22 @@ public final class Recorder {
 
   /** What a recording returns for each primitive type. */
   private static final Map<Class<?>, Object> ZEROS = Map.of(
-      boolean.class, false,
-      char.class, '\0',
-      byte.class, (byte) 0,
-      short.class, (short) 0,
-      int.class, 0,
-      long.class, 0L,
-      float.class, 0f,
-      double.class, 0d);
+      boolean.class,
+      false,
+      char.class,
+      '\0',
+      byte.class,
+      (byte) 0,
+      short.class,
+      (short) 0,
+      int.class,
+      0,
+      long.class,
+      0L,
+      float.class,
+      0f,
+      double.class,
+      0d);
 
   /**
    * One call on a child, for example {@code Cart::total}.

@@ -1,9 +1,13 @@
 package io.supervised.engine.child.commit;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.SerializationException;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +23,22 @@ public final class CallCommit {
 
   private final CommitContext child;
   private final CallMode mode;
-  private final CallChanges changes;
+  private final @Nullable ReceiptRecorder receipt;
+  private final int ledgerChanges;
+
+  /** Whether the call creates its entity if it commits. */
+  private final boolean creates;
+
+  private final HeldEvents.Batch events;
+
+  /** Null if the call is read-only. */
+  private final @Nullable CallTransactions transactions;
+
+  /** The state before a call that is atomic or has a receipt. */
+  private @Nullable Snapshot savepoint;
+
+  /** Whether other calls may have run since this one began. */
+  private boolean sharedTurn;
 
   /** The code of a call. */
   @FunctionalInterface
@@ -32,7 +51,12 @@ public final class CallCommit {
   public CallCommit(CommitContext child, CallMode mode, @Nullable ReceiptRecorder receipt) {
     this.child = child;
     this.mode = mode;
-    this.changes = new CallChanges(child, mode, receipt);
+    StateKeeper keeper = child.keeper();
+    this.creates = mode.creates() && child.creation().isPending();
+    this.events = child.events().open(!mode.concurrent());
+    this.receipt = receipt;
+    this.ledgerChanges = keeper == null ? 0 : keeper.ledger().changes();
+    this.transactions = mode.readOnly() ? null : new CallTransactions(child, this, mode.atomic());
   }
 
   /**
@@ -48,7 +72,7 @@ public final class CallCommit {
     HeldEvents.Batch outerEvents = HeldEvents.bind(null);
     boolean pending = false;
     try {
-      changes.begin();
+      begin();
       Object result;
       try {
         result = tracked(invocation);
@@ -64,36 +88,35 @@ public final class CallCommit {
         pending = true;
         return committed;
       }
-      changes.apply(result, null);
+      apply(result, null);
       return reply(result);
     } finally {
       CallTransactions.bind(outer);
       HeldEvents.bind(outerEvents);
       if (!pending) {
-        changes.end();
+        end();
       }
     }
   }
 
   private @Nullable Object tracked(Invocation invocation)
       throws IllegalAccessException, InvocationTargetException {
-    CallTransactions.bind(changes.transactions());
-    HeldEvents.bind(changes.events());
+    CallTransactions.bind(transactions);
+    HeldEvents.bind(events);
     try {
       return invocation.invoke();
     } finally {
-
       CallTransactions.bind(null);
       HeldEvents.bind(null);
     }
   }
 
   private void fail(Throwable thrown) {
-    if (!changes.isCrash(thrown)) {
+    if (!isCrash(thrown)) {
       finish(null, thrown);
       return;
     }
-    changes.freezeAfter(thrown);
+    freezeAfter(thrown);
     child.crash(thrown);
     StateKeeper keeper = child.keeper();
     if (keeper != null && mode.pipelined() && keeper.rules().replicatesEachCall()) {
@@ -102,14 +125,13 @@ public final class CallCommit {
   }
 
   private <T> CompletionStage<T> finishAfter(CompletionStage<T> stage) {
-    CallTransactions transactions = changes.transactions();
     if (transactions == null) {
-      changes.apply(null, null);
+      apply(null, null);
       if (awaitWrite()) {
         child.terminateIfFinished();
       }
-      if (!mode.atomic() && changes.events().isEmpty()) {
-        changes.end();
+      if (!mode.atomic() && events.isEmpty()) {
+        end();
         return stage;
       }
     } else {
@@ -130,7 +152,7 @@ public final class CallCommit {
   private Executor completionExecutor() {
     StateKeeper keeper = child.keeper();
     if (keeper == null && !mode.atomic()) { // the stage may yet use the ledger
-      changes.shareTurn();
+      sharedTurn = true;
       return task -> {
         if (child.keeper() == null) {
           task.run();
@@ -139,11 +161,11 @@ public final class CallCommit {
         }
       };
     }
-    boolean reversible = changes.needsTurn();
+    boolean reversible = needsTurn();
     if (reversible && !mode.concurrent()) {
       return child.extendTurn();
     }
-    changes.shareTurn();
+    sharedTurn = true;
     if (!reversible
         && keeper != null
         && keeper.rules().replicatesEachCall()
@@ -158,20 +180,20 @@ public final class CallCommit {
   private <T> void finish(CompletableFuture<T> result, T value, @Nullable Throwable thrown) {
     if (thrown instanceof StageExpiredException expired) {
       // A rollback is not enough: the stage could change the instance during any later call.
-      changes.freezeAfter(expired);
+      freezeAfter(expired);
       child.reload();
-      changes.end();
+      end();
       result.completeExceptionally(expired.forCaller());
       return;
     }
     try {
       finish(value, thrown);
     } catch (RuntimeException | Error unsaved) {
-      changes.end();
+      end();
       result.completeExceptionally(unsaved);
       return;
     }
-    changes.end();
+    end();
     if (thrown == null) {
       result.complete(value);
     } else {
@@ -180,9 +202,9 @@ public final class CallCommit {
   }
 
   private void finish(@Nullable Object result, @Nullable Throwable thrown) {
-    changes.apply(result, thrown);
+    apply(result, thrown);
     boolean durable = awaitWrite();
-    changes.events().commit();
+    events.commit();
     if (durable) {
       child.terminateIfFinished();
     }
@@ -190,7 +212,7 @@ public final class CallCommit {
 
   /** Replicates the checkpoint; false if the call does not need that. */
   private boolean awaitWrite() {
-    boolean durable = changes.isDurable();
+    boolean durable = isDurable();
     if (durable) {
       child.requireKeeper().replication().writeAndAwait();
     }
@@ -199,13 +221,13 @@ public final class CallCommit {
 
   @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
   private @Nullable Object reply(@Nullable Object result) {
-    if (!changes.isDurable()) {
-      changes.events().commit();
+    if (!isDurable()) {
+      events.commit();
       return result;
     }
     StateKeeper keeper = child.requireKeeper();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
-    changes.events().commitAfter(write);
+    events.commitAfter(write);
     if (write.isDone()
         || mode.concurrent()
         || !child.mayHoldReply()
@@ -246,5 +268,248 @@ public final class CallCommit {
         },
         child.replyExecutor(keepTurn, result == null || PLAIN.contains(result.getClass())));
     return reply;
+  }
+
+  // ---- the changes of the call to the state and the ledger
+
+  HeldEvents.Batch events() {
+    return events;
+  }
+
+  /** Whether the call may still be undone or lacks its receipt, so that no other call may take a checkpoint. */
+  private boolean needsTurn() {
+    return mode.atomic() || receipt != null || (transactions != null && transactions.isUnsettled());
+  }
+
+  /** A concurrent call of a bean without state has nothing of its own to undo, and must not undo what others add to the ledger. */
+  boolean isExemptFromRollback() {
+    return mode.concurrent() && child.isStateless();
+  }
+
+  boolean isConcurrent() {
+    return mode.concurrent();
+  }
+
+  /** Whether the reply waits for replication. */
+  boolean isDurable() {
+    StateKeeper state = child.keeper();
+    return state != null
+        && (state.rules().replicatesEachCall()
+            || creates
+            || receipt != null
+            || !events.isEmpty()
+            || state.ledger().changes() != ledgerChanges);
+  }
+
+  void methodEnded(Method method, @Nullable Object result, @Nullable Throwable thrown) {
+    if (receipt != null) {
+      receipt.methodEnded(method, result, thrown);
+    }
+  }
+
+  void prepareReceipt() {
+    if (receipt != null) {
+      receipt.prepareTransaction();
+    }
+  }
+
+  /** Releases the snapshots, and discards the events and the entity that the call has not committed. */
+  private void end() {
+    events.close();
+    if (receipt != null) {
+      child.requireKeeper().snapshotLock().release();
+    }
+    if (creates && child.creation().isPending()) {
+      child.terminate(); // if that fails, it ends as an idle child
+    }
+  }
+
+  /** The call, or a transaction in it, can no longer be undone. */
+  void committed() {
+    if (creates) {
+      child.creation().commit();
+    }
+  }
+
+  private void begin() {
+    StateKeeper keeper = child.keeper();
+    if (receipt != null) {
+      child.requireKeeper().snapshotLock().reserve();
+    }
+    if (keeper != null
+        && (mode.atomic() || receipt != null)
+        && !mode.readOnly()
+        && !isExemptFromRollback()) {
+      savepoint = keeper.savepoint();
+      if (savepoint == null) {
+        throw ChildLog.LOG.noSavepoint(child.childName(), whyUnsaved(keeper));
+      }
+    }
+  }
+
+  /** Whether a failure of the method ends the activation. */
+  private boolean isCrash(Throwable thrown) {
+    return !(isReversed(thrown) && thrown instanceof Exception)
+        && (child.isCrash(thrown) || isRefusal(thrown));
+  }
+
+  /** Fixes the checkpoint that the next activation starts from. */
+  private void freezeAfter(Throwable thrown) {
+    StateKeeper keeper = child.keeper();
+    if (keeper != null && transactions != null) {
+      Snapshot target = transactions.rollbackTarget(thrown, true);
+      if (target != null) {
+        keeper.freezeAt(target);
+      } else if (keeper.rules().hasCheckpoints()
+          || mode.atomic()
+          || isDurable()
+          || isRefusal(thrown)
+          || transactions.isUnsettled()) {
+        keeper.freeze(); // an activation that is already stopping would save the half-changed state
+      }
+    }
+  }
+
+  /** Whether the bean could not add a reminder or message. Its other changes must not commit alone. */
+  private boolean isRefusal(Throwable thrown) {
+    StateKeeper keeper = child.keeper();
+    return keeper != null && keeper.ledger().isRefusal(thrown);
+  }
+
+  /** Whether a failure returns the running instance to its state before the call. */
+  private boolean isReversed(Throwable thrown) {
+    return mode.atomic()
+        || (isRefusal(thrown)
+            && !sharedTurn
+            && child.requireKeeper().isCurrent()
+            && !child.hasConcurrentWriters());
+  }
+
+  private void apply(@Nullable Object result, @Nullable Throwable thrown) {
+    events.adopt();
+    StateKeeper state = child.keeper();
+    if (thrown != null && mode.atomic() && (state == null || transactions == null)) {
+      events.rollBack(); // there is no state to undo
+    }
+    if (state == null) {
+      return;
+    }
+    state.markUsed();
+    if (transactions == null) {
+      if (!mode.concurrent() && (state.ledger().changes() != ledgerChanges || !events.isEmpty())) {
+        checkpoint(state);
+      }
+      return;
+    }
+    boolean reversed = thrown != null && isReversed(thrown);
+    Snapshot target = transactions.rollbackTarget(thrown, reversed);
+    if (reversed) {
+      undo(state);
+      return;
+    } else if (target != null) {
+      state.rollBack(target);
+    }
+    if (receipt != null && (target == null || thrown == null)) {
+      receipt.commit(result, thrown, () -> state.hasState(requireNonNull(savepoint)));
+      checkpoint(state);
+    } else if (target == null) {
+      checkpointWithoutReceipt(state);
+    }
+    if (target == null) {
+      committed();
+    }
+  }
+
+  private void undo(StateKeeper state) {
+    events.rollBack();
+    if (isExemptFromRollback()) {
+      return;
+    }
+    if (receipt != null && child.hasConcurrentWriters() && !state.hasState(state.checkpoint())) {
+      // A rollback would discard their changes without their callers noticing.
+      state.freeze();
+      child.reload();
+      return;
+    }
+    Snapshot committed = transactions == null ? null : transactions.lastCommitted();
+    state.rollBack(
+        committed != null ? committed : savepoint != null ? savepoint : state.checkpoint());
+  }
+
+  private void checkpointWithoutReceipt(StateKeeper state) {
+    if (state.rules().isStateless() && !isDurable()) {
+      return;
+    }
+    if (!mode.concurrent()) {
+      checkpoint(state);
+      return;
+    }
+    try {
+      state.snapshotLock().runUnreserved(() -> checkpoint(state));
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      throw child.outcomeUnknown("the thread was interrupted before the checkpoint");
+    }
+  }
+
+  private void checkpoint(StateKeeper state) {
+    boolean reversible =
+        !mode.concurrent() && !sharedTurn && state.isCurrent() && !child.hasConcurrentWriters();
+    state.markStale();
+    boolean saved;
+    if (mode.atomic() || isDurable()) {
+      saved = checkpointOrUndo(state);
+    } else if (state.rules().hasCheckpoints() || child.isStopping()) {
+      // An unsaved state stays in the instance for as long as that runs.
+      saved = checkpointOrRefuse(state, reversible) || !(child.isStopping() || state.isFrozen());
+    } else {
+      saved = !state.isFrozen();
+    }
+    if (!saved) {
+      throw child.outcomeUnknown(whyUnsaved(state));
+    }
+  }
+
+  /**
+   * Fails a call that leaves an unsupported value in the state; returns false for any other failure.
+   *
+   * @param reversible whether the checkpoint lacks only the changes of this call
+   */
+  private boolean checkpointOrRefuse(StateKeeper state, boolean reversible) {
+    try {
+      return state.takeCheckpoint();
+    } catch (Exception | Error failed) {
+      boolean unsupported = StateKeeper.isUnsupportedValue(failed);
+      if (unsupported && reversible) {
+        undo(state);
+        throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+      }
+      state.report(failed);
+      if (unsupported) {
+        throw child.outcomeUnknown(failed.toString());
+      }
+      return false;
+    }
+  }
+
+  private boolean checkpointOrUndo(StateKeeper state) {
+    try {
+      return state.takeCheckpoint();
+    } catch (Exception | Error failed) {
+      if (mode.atomic() || receipt != null) {
+        undo(state);
+        throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+      }
+      state.freeze();
+      child.failState(failed);
+      throw child.outcomeUnknown(failed.toString());
+    }
+  }
+
+  private static String whyUnsaved(StateKeeper state) {
+    return state
+        .failure()
+        .map(failure -> failure.cause().toString())
+        .orElse(WriteOutcome.ACTIVATION_ENDED.description());
   }
 }

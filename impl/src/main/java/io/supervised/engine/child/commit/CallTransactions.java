@@ -15,7 +15,7 @@ public final class CallTransactions {
   private static final ThreadLocal<@Nullable CallTransactions> CURRENT = new ThreadLocal<>();
 
   private final CommitContext child;
-  private final CallChanges call;
+  private final CallCommit call;
   private final boolean atomic;
   private @Nullable Transaction open;
   private @Nullable Snapshot savepoint;
@@ -25,7 +25,7 @@ public final class CallTransactions {
   /** The state that the open transaction has written to the state row. */
   private @Nullable Snapshot prepared;
 
-  CallTransactions(CommitContext child, CallChanges call, boolean atomic) {
+  CallTransactions(CommitContext child, CallCommit call, boolean atomic) {
     this.child = child;
     this.call = call;
     this.atomic = atomic;

@@ -180,9 +180,7 @@ record ContainerType(
     } else if (type.shape.equals(LIST_OF.shape)) {
       // The results of List.of and Stream.toList differ only in this.
       List<?> list = (List<?>) object;
-      return !hasNull(list) && List.copyOf(list) == list
-          ? NULL_HOSTILE_LIST
-          : type;
+      return !hasNull(list) && List.copyOf(list) == list ? NULL_HOSTILE_LIST : type;
     }
     return object instanceof ArrayBlockingQueue queue
             && (SerialProbe.isFair(queue)

@@ -49,7 +49,15 @@ import org.jspecify.annotations.Nullable;
  * Persists the entries of the registry, so that they survive a restart of all nodes. Each incarnation of a node calls {@link #open}, {@link #start},
  * {@link #catchUp} and {@link #close}, in this order. Thread-safe.
  */
-public final class Store implements CommitTargets.Storage {
+public final class Store {
+
+  /** Stands in for the writer of a strict store before its start and after its end. */
+  private static final CommitTargets.Storage CLOSED = new CommitTargets.Storage() {
+    @Override
+    public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+      overdue.run();
+    }
+  };
 
   private final StoreLocation location;
   private final FailurePolicy policy;
@@ -297,27 +305,10 @@ public final class Store implements CommitTargets.Storage {
     return open == null ? CompletableFuture.completedFuture(null) : open.write(change);
   }
 
-  /** Each owner has written its own journal, and {@link #confirm} writes the row of a strict store. */
-  @Override
-  public void writeThrough(String key, byte[] entry, Runnable done) {
-    if (isShared() && !policy.refuses()) {
-      var unused = write(key, entry).thenRun(done);
-    } else {
-      done.run();
-    }
-  }
-
-  /** Writes the entry unless this node has just done so. */
-  @Override
-  public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+  /** Where a commit stores its entry at present. */
+  public CommitTargets.Storage storage() {
     StoreWriter open = writer;
-    if (!policy.refuses()) {
-      confirmed.run();
-    } else if (open == null) {
-      overdue.run();
-    } else {
-      open.confirm(new DirtyEntry.Waiter(EntryChange.write(key, entry), confirmed, overdue));
-    }
+    return open != null ? open : policy.refuses() ? CLOSED : CommitTargets.Storage.NONE;
   }
 
   /** Whether work that needs the store must be refused now. Never blocks. */

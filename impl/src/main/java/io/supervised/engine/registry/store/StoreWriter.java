@@ -4,6 +4,7 @@ import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.CommitTargets;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.DirtyEntry.Waiter;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the {@link WriteBacklog} in batches (group commit) on a thread of its own, and retries until each batch is written. A watchdog releases the
  * waiting writers when a batch times out. While the store is failing, no writer waits. Thread-safe.
  */
-final class StoreWriter {
+final class StoreWriter implements CommitTargets.Storage {
 
   private static final long TICK_MILLIS = 100;
 
@@ -60,8 +61,8 @@ final class StoreWriter {
   private final ScheduledExecutorService maintenance;
   private final StoreBackoff retries = new StoreBackoff(MAX_RETRY_DELAY);
 
-  /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds the newness, since entries can be large. */
-  private final Map<String, String> recent = LruMap.withCapacity(RECENT_KEYS);
+  /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds only the versions, since entries can be large. */
+  private final Map<String, byte[]> recent = LruMap.withCapacity(RECENT_KEYS);
 
   /** The age of the current batch, or -1 without one. Counted in ticks, so that a pause of the JVM is not taken for an outage. */
   private int batchTicks = -1;
@@ -188,12 +189,23 @@ final class StoreWriter {
     return done;
   }
 
-  void confirm(Waiter waiter) {
-    String last = recent.get(waiter.change().key());
-    if (last != null && last.compareTo(EntryCodec.newness(waiter.change().entry())) >= 0) {
-      waiter.stored().run();
+  /** Each owner has written its own journal, and {@link #confirm} writes the row of a strict store. */
+  @Override
+  public void writeThrough(String key, byte[] entry, Runnable done) {
+    if (backend.isShared() && !policy.refuses()) {
+      var unused = write(EntryChange.write(key, entry)).thenRun(done);
     } else {
-      backlog.add(waiter);
+      done.run();
+    }
+  }
+
+  /** Writes the entry unless this node has just done so. */
+  @Override
+  public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+    if (!policy.refuses() || !EntryCodec.isNewer(entry, recent.get(key))) {
+      confirmed.run();
+    } else {
+      backlog.add(new Waiter(EntryChange.write(key, entry), confirmed, overdue));
     }
   }
 
@@ -329,7 +341,7 @@ final class StoreWriter {
         if (change.removal()) {
           recent.remove(change.key());
         } else if (policy.refuses()) {
-          recent.put(change.key(), EntryCodec.newness(change.entry()));
+          recent.put(change.key(), EntryCodec.versionsOf(change.entry()).orElse(change.entry()));
         }
       }
     }

@@ -72,7 +72,8 @@ final class RegistrarEndpoint implements Callee {
   public void enqueue(Delivery command) {
     if (!limit.enter()) {
       command.refuse(Refusal.OVERLOADED);
-    } else if (!isBrief(command) || !Batch.runAtEnd(() -> submit(threads.decisions()::dispatch, command))) {
+    } else if (!isBrief(command)
+        || !Batch.runAtEnd(() -> submit(threads.decisions()::dispatch, command))) {
       submit(threads::execute, command);
     }
   }

@@ -64,9 +64,8 @@ final class ReplicatingStateWriter implements StateWriter {
       opened = true;
       states.setMayHavePages(request.child(), ownRecord);
     }
-    archived = current.archived() && !states.belongsInGrid(request, record) && ownRecord
-        ? record
-        : null;
+    archived =
+        current.archived() && !states.belongsInGrid(request, record) && ownRecord ? record : null;
     return record;
   }
 
@@ -153,7 +152,8 @@ final class ReplicatingStateWriter implements StateWriter {
   /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
   Optional<ChildEntry> reserve(Snapshot state) {
     return decisions
-        .askLater(() -> CompletableFuture.completedStage(reserveNow(state)), Optional.<ChildEntry>empty())
+        .askLater(
+            () -> CompletableFuture.completedStage(reserveNow(state)), Optional.<ChildEntry>empty())
         .join();
   }
 

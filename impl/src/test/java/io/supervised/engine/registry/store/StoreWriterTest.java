@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
-import io.supervised.engine.registry.store.DirtyEntry.Waiter;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.LocalEntries;
@@ -83,7 +82,7 @@ class StoreWriterTest {
       throw new IllegalStateException("in a callback");
     };
 
-    writer.confirm(new Waiter(CHANGE, stored, () -> {}));
+    writer.confirm(CHANGE.key(), CHANGE.entry(), stored, () -> {});
 
     awaitProblems("store-internal-error");
   }

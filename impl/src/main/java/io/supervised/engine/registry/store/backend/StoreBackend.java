@@ -62,4 +62,9 @@ public interface StoreBackend {
   /** The location, for messages. */
   @Override
   String toString();
+
+  /** Whether all nodes write to the same place. */
+  default boolean isShared() {
+    return false;
+  }
 }

@@ -288,6 +288,11 @@ public final class TableBackend implements StoreBackend {
   }
 
   @Override
+  public boolean isShared() {
+    return true;
+  }
+
+  @Override
   public boolean isStale() {
     return stale.getAndSet(false);
   }

@@ -110,7 +110,7 @@ class DatabaseLocksTest {
       }
       for (int number = 0; number < 40; number++) {
         Runnable late = number % 2 == 0 ? () -> {} : overdue::incrementAndGet;
-        store.confirm("k" + number, TestFrames.running(3), stored::incrementAndGet, late);
+        store.storage().confirm("k" + number, TestFrames.running(3), stored::incrementAndGet, late);
       }
       await()
           .atMost(SOON)

@@ -192,7 +192,7 @@ class DatabaseRecoveryTest {
     Store second = start(source, LONG_TIMEOUT);
     assertThat(second.write("cart", TestFrames.running(99))).succeedsWithin(SOON);
     AtomicBoolean confirmed = new AtomicBoolean();
-    first.confirm("cart", NEW, () -> confirmed.set(true), () -> {});
+    first.storage().confirm("cart", NEW, () -> confirmed.set(true), () -> {});
     awaitProblem(first, "store-second-cluster");
     assertThat(confirmed).isFalse();
     database.execute("DELETE FROM supervised_entry");

@@ -160,7 +160,7 @@ class DatabaseServersTest {
       var unused = store.write("order", TestFrames.running(5));
       unused = store.write("huge", Arrays.copyOf(TestFrames.running(1), 17 << 20));
       AtomicBoolean stored = new AtomicBoolean();
-      store.confirm("small", TestFrames.running(1), () -> stored.set(true), () -> {});
+      store.storage().confirm("small", TestFrames.running(1), () -> stored.set(true), () -> {});
       await().atMost(SOON).untilTrue(stored);
       transaction.rollback();
       await()

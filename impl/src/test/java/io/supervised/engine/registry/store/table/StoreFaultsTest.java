@@ -316,7 +316,9 @@ class StoreFaultsTest {
       CompletableFuture<Void> overdue = new CompletableFuture<>();
       full = false;
       reported = overdue;
-      store.confirm(key, entry, () -> stored.complete(null), () -> overdue.complete(null));
+      store
+          .storage()
+          .confirm(key, entry, () -> stored.complete(null), () -> overdue.complete(null));
       stored.get(SOON.toSeconds(), TimeUnit.SECONDS);
       overdue.complete(null);
       memory.put(key, entry); // as the data grid does, after the store

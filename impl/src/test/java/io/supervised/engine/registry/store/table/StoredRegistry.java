@@ -91,7 +91,7 @@ final class StoredRegistry implements AutoCloseable {
     byte[] frame = EntryCodec.of(entry);
     CompletableFuture<Void> stored = new CompletableFuture<>();
     memory.put(key, frame);
-    store.confirm(key, frame, () -> stored.complete(null), () -> {});
+    store.storage().confirm(key, frame, () -> stored.complete(null), () -> {});
     assertThat(stored).succeedsWithin(SOON);
   }
 
