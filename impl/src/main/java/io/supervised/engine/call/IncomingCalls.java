@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Takes remote and local calls from their arrival through the mailbox of their child to their reply, or refuses them. Thread-safe. */
 final class IncomingCalls {
 
-  /** The detail of a refusal by a child that had accepted the call. Release 95a146de neither sends nor reads it. */
+  /** The detail of a refusal by a child that had accepted the call. The level 2 release neither sends nor reads it. */
   static final String FROM_MAILBOX = "mailbox";
 
   private static final long MIN_NANOS_TO_WAIT =

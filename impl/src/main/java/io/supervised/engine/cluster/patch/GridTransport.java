@@ -4,7 +4,6 @@ import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.core.Member;
 import java.io.DataInput;
-import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -52,14 +51,14 @@ public final class GridTransport extends TCP {
   private final FallbackCounter replaced = new FallbackCounter(ClusterLog.LOG::connectionsReplaced);
   private long lastCheckNanos;
   private final LinkProbe probe = new LinkProbe(this);
-  private final UnusedPorts unusedPorts = new UnusedPorts(System::nanoTime);
   private volatile boolean isolated;
 
   @Override
   public void start() throws Exception {
     ExecutorService threads =
         Executors.newCachedThreadPool(task -> getThreadFactory().newThread(task, "connecting"));
-    pendingConnections = new PendingConnections(threads, this::connectAndSend);
+    pendingConnections = new PendingConnections(
+        threads, (to, message) -> super.send(to, message, 0, message.length), System::nanoTime);
     connecting = threads;
     super.start();
     srv.connExpireTimeout(SILENT_MILLIS); // no reaper: connections only record their last traffic
@@ -100,19 +99,15 @@ public final class GridTransport extends TCP {
     PendingConnections messages = pendingConnections;
     if (messages == null || to.equals(srv.localAddress()) || srv.connectionEstablishedTo(to)) {
       super.send(to, data, offset, length);
-    } else if (!unusedPorts.skips(to)) {
+    } else {
       messages.send(to, Arrays.copyOfRange(data, offset, offset + length));
     }
   }
 
-  private void connectAndSend(Address to, byte[] message) throws Exception {
-    try {
-      super.send(to, message, 0, message.length);
-    } catch (ConnectException refused) {
-      if (to instanceof IpAddress address && address.getIpAddress().isLoopbackAddress()) {
-        unusedPorts.refused(to);
-      }
-      throw refused;
+  private void markInUse(@Nullable Address address) {
+    PendingConnections messages = pendingConnections;
+    if (messages != null && address != null) {
+      messages.inUse(address);
     }
   }
 
@@ -168,10 +163,7 @@ public final class GridTransport extends TCP {
   @Override
   public void connectionEstablished(Connection opened) {
     opened.setClosedGracefully(true);
-    Address peer = opened.peerAddress();
-    if (peer != null) {
-      unusedPorts.inUse(peer);
-    }
+    markInUse(opened.peerAddress());
   }
 
   /**
@@ -273,7 +265,7 @@ public final class GridTransport extends TCP {
    * retransmitted.
    */
   boolean closeSilent(IpAddress address) {
-    unusedPorts.inUse(address);
+    markInUse(address);
     boolean[] closed = {false};
     srv.forAllConnections((peer, connection) -> {
       if (peer.equals(address) && connection.isExpired(System.nanoTime())) {

@@ -1,0 +1,45 @@
+package io.supervised.engine.cluster.patch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jgroups.Address;
+import org.jgroups.stack.IpAddress;
+import org.junit.jupiter.api.Test;
+
+class PendingConnectionsTest {
+
+  private static final Address PORT = new IpAddress(InetAddress.getLoopbackAddress(), 1);
+
+  private final AtomicLong now = new AtomicLong();
+  private final AtomicInteger attempts = new AtomicInteger();
+  private final PendingConnections connections = new PendingConnections(
+      Runnable::run,
+      (to, message) -> {
+        attempts.incrementAndGet();
+        throw new ConnectException("refused");
+      },
+      now::get);
+
+  @Test
+  void a_local_port_that_keeps_refusing_is_tried_rarely_until_it_is_in_use() {
+    assertThat(attemptsForTwoMessages()).isEqualTo(2);
+
+    for (int round = 0; round < 2; round++) {
+      now.addAndGet(PendingConnections.PAUSE.toNanos());
+      assertThat(attemptsForTwoMessages()).isOne();
+    }
+
+    connections.inUse(PORT);
+    assertThat(attemptsForTwoMessages()).isEqualTo(2);
+  }
+
+  private int attemptsForTwoMessages() {
+    connections.send(PORT, new byte[1]);
+    connections.send(PORT, new byte[1]);
+    return attempts.getAndSet(0);
+  }
+}
