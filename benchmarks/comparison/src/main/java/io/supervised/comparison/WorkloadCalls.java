@@ -36,7 +36,7 @@ record WorkloadCalls(String name, Workload workload, Product peer) implements Ro
       BitSet remote = cluster.last().here();
       Turn.warm(cluster, Workload.IN_FLIGHT, remote.get(0, FIRST_HOT))
           .reportThroughput(name + ", 64 in flight", figures);
-      if (peer == Product.HAZELCAST) {
+      if (peer == Product.HAZELCAST && workload.setup() == Workload.Setup.REPLICATED) {
         Turn.warm(cluster, 1, remote.get(0, FIRST_HOT))
             .reportLatency(name + ", one at a time", figures);
       }
