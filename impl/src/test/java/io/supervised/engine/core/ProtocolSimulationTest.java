@@ -72,7 +72,9 @@ class ProtocolSimulationTest {
         Plan.of(1039320L, Family.RELISTING).keeping(4),
         // members of the earlier partition asked only the leader, so the others never reported a
         // link
-        Plan.of(1000000098L, Family.AVAILABLE).keeping());
+        Plan.of(1000000098L, Family.AVAILABLE).keeping(),
+        // the only source of a returning node left, and another partition merged during the transfer
+        Plan.of(1000000171L, Family.REGISTRY).keeping(1, 2, 3, 7, 13, 14, 15, 16, 17, 18, 23, 25));
   }
 
   @ParameterizedTest

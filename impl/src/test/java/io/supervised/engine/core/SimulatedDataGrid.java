@@ -261,9 +261,12 @@ final class SimulatedDataGrid {
       world.trace(process + " restores its copy");
       merge(transfer.kept(), replica);
     }
-    replica.members.stream()
+    // A view that it has installed meanwhile may have added members, whose entries it still lacks.
+    List<SimulatedProcess> members = replica.members.stream()
         .filter(other -> other.isAlive() && world.network.areConnected(process, other))
-        .forEach(other -> merge(replica, of(other)));
+        .toList();
+    members.forEach(other -> merge(of(other), replica));
+    members.forEach(other -> merge(replica, of(other)));
   }
 
   private void install(SimulatedProcess process, long number, Set<SimulatedProcess> group) {
