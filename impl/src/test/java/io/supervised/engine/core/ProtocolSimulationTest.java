@@ -73,7 +73,8 @@ class ProtocolSimulationTest {
         // members of the earlier partition asked only the leader, so the others never reported a
         // link
         Plan.of(1000000098L, Family.AVAILABLE).keeping(),
-        // the only source of a returning node left, and another partition merged during the transfer
+        // the only source of a returning node left, and another partition merged during the
+        // transfer
         Plan.of(1000000171L, Family.REGISTRY).keeping(1, 2, 3, 7, 13, 14, 15, 16, 17, 18, 23, 25));
   }
 
