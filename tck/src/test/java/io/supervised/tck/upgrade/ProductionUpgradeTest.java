@@ -107,8 +107,6 @@ class ProductionUpgradeTest {
             Stream.of(BuildProcess.production(server, "127.0.0." + ++hosts)),
             Stream.of(
                 "-D" + StartObserver.ENABLED + "=true",
-                // six nodes share the machine, which may stall for seconds
-                "-Dsupervised.lease.duration=PT9S",
                 "-Dsupervised.call.deadline=" + System.getProperty("upgrade.deadline", "PT1M")))
         .toArray(String[]::new);
   }
