@@ -19,12 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SupervisedCluster(
-    beans = {
-      SupervisedClusterTest.Counter.class,
-      SupervisedClusterTest.Careless.class,
-      SupervisedClusterTest.Careful.class
-    },
-    settings = {"supervised.lease.duration=PT1S", "supervised.call.deadline=PT30S"})
+    beans = SupervisedClusterTest.Counter.class,
+    settings = "supervised.call.deadline=PT30S")
 class SupervisedClusterTest {
 
   @Supervised(durability = Durability.EACH_CALL)
@@ -96,35 +92,41 @@ class SupervisedClusterTest {
     assertThat(next.supervisor().nodes()).hasSize(1);
   }
 
-  @Test
+  /** Only these tests wait for a lease to expire. A lease this short can also lapse while other modules are being built and tested. */
+  @Nested
   @Tag("nodes")
-  void who_is_cut_off_runs_nothing(TestCluster cluster) {
-    TestNode host = cluster.nodeOf("counter");
-    host.cutOff();
-    assertThat(cluster.another(host).get(Counter.class).next()).isEqualTo(1);
-    assertThatThrownBy(() -> host.get(Counter.class).next())
-        .isInstanceOf(QuorumLostException.class);
-  }
+  @SupervisedCluster(
+      beans = {Counter.class, Careless.class, Careful.class},
+      settings = {"supervised.lease.duration=PT1S", "supervised.call.deadline=PT30S"})
+  class WithAShortLease {
 
-  @Test
-  @Tag("nodes")
-  void a_pause_shows_what_no_token_guards(TestCluster cluster) {
-    TestNode old = cluster.nodeOf("careless");
-    old.pause();
-    cluster.another(old).get(Careless.class).write("by the new one");
-    old.get(Careless.class).write("by the old one");
-    assertThat(PAPER.lines).containsExactly("by the new one", "by the old one");
-  }
+    @Test
+    void who_is_cut_off_runs_nothing(TestCluster cluster) {
+      TestNode host = cluster.nodeOf("counter");
+      host.cutOff();
+      assertThat(cluster.another(host).get(Counter.class).next()).isEqualTo(1);
+      assertThatThrownBy(() -> host.get(Counter.class).next())
+          .isInstanceOf(QuorumLostException.class);
+    }
 
-  @Test
-  @Tag("nodes")
-  void a_pause_does_no_harm_to_what_a_token_guards(TestCluster cluster) {
-    TestNode old = cluster.nodeOf("careful");
-    old.pause();
-    cluster.another(old).get(Careful.class).write("by the new one");
-    assertThatThrownBy(() -> old.get(Careful.class).write("by the old one"))
-        .isInstanceOf(IllegalStateException.class);
-    assertThat(PAPER.lines).containsExactly("by the new one");
+    @Test
+    void a_pause_shows_what_no_token_guards(TestCluster cluster) {
+      TestNode old = cluster.nodeOf("careless");
+      old.pause();
+      cluster.another(old).get(Careless.class).write("by the new one");
+      old.get(Careless.class).write("by the old one");
+      assertThat(PAPER.lines).containsExactly("by the new one", "by the old one");
+    }
+
+    @Test
+    void a_pause_does_no_harm_to_what_a_token_guards(TestCluster cluster) {
+      TestNode old = cluster.nodeOf("careful");
+      old.pause();
+      cluster.another(old).get(Careful.class).write("by the new one");
+      assertThatThrownBy(() -> old.get(Careful.class).write("by the old one"))
+          .isInstanceOf(IllegalStateException.class);
+      assertThat(PAPER.lines).containsExactly("by the new one");
+    }
   }
 
   @Nested
