@@ -19,6 +19,11 @@ final class EntityLoad {
   private static final int THREADS = 2;
   private static final int REPORTED_FAILURES = 3;
   private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  /** A thread pauses so many times as long as it has worked, or on a slow machine the load would starve the nodes that start. */
+  private static final int PAUSE_FACTOR = 4;
+
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Entities<Visits> visits;
@@ -44,6 +49,7 @@ final class EntityLoad {
   private void run() {
     Deque<Resting> resting = new ArrayDeque<>();
     while (!stopped) {
+      long begun = System.nanoTime();
       String id = UUID.randomUUID().toString();
       if (returns(1, () -> visits.get(id).add())
           && returns(2, () -> visits.get(id).add())) {
@@ -52,7 +58,8 @@ final class EntityLoad {
       while (!resting.isEmpty() && System.nanoTime() - resting.element().since() > REST_NANOS) {
         end(resting.remove().id());
       }
-      LockSupport.parkNanos(PACE_NANOS);
+      long pause = PAUSE_FACTOR * (System.nanoTime() - begun);
+      LockSupport.parkNanos(Math.max(PACE_NANOS, Math.min(pause, MAX_PAUSE_NANOS)));
     }
     resting.forEach(entity -> end(entity.id()));
   }
