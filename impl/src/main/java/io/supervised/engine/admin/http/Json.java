@@ -1,61 +1,85 @@
 package io.supervised.engine.admin.http;
 
-import java.util.Iterator;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records, maps, lists, strings, numbers and booleans as JSON. Strings are escaped so that they are also safe within HTML. */
 public final class Json {
 
-  private final StringBuilder out = new StringBuilder();
+  private static final int LAST_ASCII = 0x7f;
+
+  private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+      .recyclerPool(
+          JsonRecyclerPools.nonRecyclingPool()) // a thread-local would outlive the application
+      .characterEscapes(new HtmlSafeEscapes())
+      .highestNonEscapedChar(LAST_ASCII)
+      .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+      .build();
 
   private Json() {}
 
   public static String of(@Nullable Object value) {
-    Json json = new Json();
-    json.write(Fields.of(value));
-    return json.out.toString();
+    StringWriter text = new StringWriter();
+    try (JsonGenerator out = FACTORY.createGenerator(text)) {
+      write(Fields.of(value), out);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return text.toString();
   }
 
-  private void write(@Nullable Object value) {
+  private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
     if (value instanceof Map<?, ?> map) {
-      writeAll(map.entrySet().iterator(), '{', '}');
-    } else if (value instanceof Map.Entry<?, ?> member) {
-      writeText(String.valueOf(member.getKey()));
-      out.append(':');
-      write(member.getValue());
+      out.writeStartObject();
+      for (Map.Entry<?, ?> member : map.entrySet()) {
+        out.writeFieldName(String.valueOf(member.getKey()));
+        write(member.getValue(), out);
+      }
+      out.writeEndObject();
     } else if (value instanceof Iterable<?> items) {
-      writeAll(items.iterator(), '[', ']');
+      out.writeStartArray();
+      for (Object item : items) {
+        write(item, out);
+      }
+      out.writeEndArray();
     } else if (value == null || value instanceof Number || value instanceof Boolean) {
-      out.append(value);
+      out.writeRawValue(String.valueOf(value));
     } else {
-      writeText(value.toString());
+      out.writeString(value.toString());
     }
   }
 
-  private void writeAll(Iterator<?> items, char begin, char end) {
-    out.append(begin);
-    while (items.hasNext()) {
-      write(items.next());
-      if (items.hasNext()) {
-        out.append(',');
-      }
-    }
-    out.append(end);
-  }
+  /** Writes control characters and the start of a tag as Unicode escapes. */
+  private static final class HtmlSafeEscapes extends CharacterEscapes {
+    private static final long serialVersionUID = 1;
 
-  private void writeText(String text) {
-    out.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char next = text.charAt(i);
-      if (next == '"' || next == '\\') {
-        out.append('\\').append(next);
-      } else if (next < ' ' || next == '<' || next > '~') {
-        out.append(String.format("\\u%04x", (int) next));
-      } else {
-        out.append(next);
-      }
+    private final int[] codes = standardAsciiEscapesForJSON();
+
+    HtmlSafeEscapes() {
+      Arrays.fill(codes, 0, ' ', ESCAPE_STANDARD);
+      codes['<'] = ESCAPE_STANDARD;
+      codes[LAST_ASCII] = ESCAPE_STANDARD;
     }
-    out.append('"');
+
+    @Override
+    public int[] getEscapeCodesForAscii() {
+      return codes;
+    }
+
+    @Override
+    public @Nullable SerializableString getEscapeSequence(int character) {
+      return null; // none is custom
+    }
   }
 }
