@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import java.io.Serializable;
+import java.util.concurrent.CompletionException;
 import org.infinispan.Cache;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.Listener.Observation;
@@ -11,10 +12,13 @@ import org.infinispan.notifications.cachelistener.annotation.CacheEntryModified;
 import org.infinispan.notifications.cachelistener.event.CacheEntryCreatedEvent;
 import org.infinispan.notifications.cachelistener.event.CacheEntryModifiedEvent;
 import org.infinispan.notifications.cachelistener.filter.CacheEventFilter;
+import org.infinispan.statetransfer.OutdatedTopologyException;
 
 /** Forwards the entries that are written anywhere in the cluster to an observer. */
 @Listener(clustered = true, observation = Observation.POST)
 public final class EntryListener {
+
+  private static final int MAX_ATTEMPTS = 10;
 
   private final ReplicatedMap.Observer observer;
 
@@ -22,8 +26,20 @@ public final class EntryListener {
     this.observer = observer;
   }
 
+  /** Infinispan does not repeat a registration whose request to the other owners is cancelled after a merge, although it repeats reads and writes. */
   static void add(Cache<String, byte[]> cache, ReplicatedMap.Observer observer) {
-    cache.addListener(new EntryListener(observer), withoutStates(), null);
+    for (int attempt = 1; ; attempt++) {
+      EntryListener listener = new EntryListener(observer);
+      try {
+        cache.addListener(listener, withoutStates(), null);
+        return;
+      } catch (CompletionException failed) {
+        if (!(failed.getCause() instanceof OutdatedTopologyException) || attempt == MAX_ATTEMPTS) {
+          throw failed;
+        }
+        cache.removeListener(listener);
+      }
+    }
   }
 
   /**
