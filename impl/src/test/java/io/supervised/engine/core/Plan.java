@@ -105,6 +105,8 @@ record Plan(
     REGISTRY,
     /** The same, while all nodes but one crash and restart. */
     REFOUNDING,
+    /** The same, just as that one returns from an eviction. */
+    RETURNS,
     /** All nodes may crash, and each restores its data from its disk. */
     STORED,
     /** Every partition keeps running, and all must merge again. */

@@ -56,6 +56,7 @@ final class PlanGenerator {
       case JOINERS -> joiners(seed, random);
       case FOUNDING -> founding(seed, random);
       case REFOUNDING -> refounding(seed, random);
+      case RETURNS -> returns(seed, random);
       case CASCADE -> CascadePlans.plan(seed, random);
       case LINKS, UNLISTED_LINKS -> LinkPlans.plan(seed, family, random);
       case STORED -> stored(seed, random);
@@ -256,6 +257,33 @@ final class PlanGenerator {
     return new Plan(
         seed,
         Family.REFOUNDING,
+        hosts,
+        hosts / 2 + 1,
+        false,
+        false,
+        NetworkConditions.RELIABLE,
+        Adversary.NONE,
+        faults);
+  }
+
+  /** One of three hosts is cut off until it is evicted, and the others crash while it receives their entries. */
+  private static Plan returns(long seed, SplittableRandom random) {
+    int hosts = 3;
+    int survivor = random.nextInt(hosts);
+    int cut = 600 + random.nextInt(300);
+    int returned = cut + 500 + random.nextInt(300);
+    int crash = returned + random.nextInt(300);
+    List<Fault> faults = new ArrayList<>(List.of(
+        new Fault(cut, Kind.ISOLATE, survivor, 0, 0, 0),
+        new Fault(returned, Kind.JOIN_UP, 0, 0, 0, 0)));
+    for (int host = 0; host < hosts; host++) {
+      if (host != survivor) {
+        faults.add(new Fault(crash, Kind.KILL, host, 0, random.nextInt(200), random.nextInt(2)));
+      }
+    }
+    return new Plan(
+        seed,
+        Family.RETURNS,
         hosts,
         hosts / 2 + 1,
         false,

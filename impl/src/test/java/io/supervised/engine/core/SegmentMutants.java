@@ -6,8 +6,8 @@ import static io.supervised.engine.core.Mutant.never;
 import static io.supervised.engine.core.Mutant.without;
 import static io.supervised.engine.core.Plan.Family.DRAINS;
 import static io.supervised.engine.core.Plan.Family.MOVES;
-import static io.supervised.engine.core.Plan.Family.REFOUNDING;
 import static io.supervised.engine.core.Plan.Family.REGISTRY;
+import static io.supervised.engine.core.Plan.Family.RETURNS;
 
 import java.util.List;
 
@@ -29,7 +29,7 @@ final class SegmentMutants {
       // ---- the registry
       without("writes that a member lacks", "S1 S3").foundBy(REGISTRY),
       without("writes without a lease", "S1 S3").foundBy(REGISTRY),
-      without("a majority that dies during a rejoin", "S1 S3").foundBy(REFOUNDING),
+      without("a majority that dies during a rejoin", "S1 S3").foundBy(RETURNS),
 
       // ---- liveness
       never("lost grants", "L1"),

@@ -3,6 +3,7 @@ package io.supervised.engine.core;
 import io.supervised.engine.core.RejoinRule.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -283,6 +284,9 @@ final class SimulatedDataGrid {
     world.trace(process + " installs view " + number + " of " + group);
     replica.view = number;
     replica.members = group;
+    if (replica.transfer != null && Collections.disjoint(replica.transfer.sources(), group)) {
+      endTransfer(process, replica.transfer); // it becomes an owner, because no other one is left
+    }
     process.deliver(new Input.GridChanged(world.placement(List.copyOf(group)), seenBy(process)));
     for (SimulatedProcess other : group) {
       if (other.isAlive() && world.network.areConnected(process, other)) {

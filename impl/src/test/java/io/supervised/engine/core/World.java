@@ -40,6 +40,7 @@ final class World {
   private static final Set<Plan.Family> WITH_DATA = EnumSet.of(
       Plan.Family.REGISTRY,
       Plan.Family.REFOUNDING,
+      Plan.Family.RETURNS,
       Plan.Family.STORED,
       Plan.Family.SURVIVORS,
       Plan.Family.CASCADE,
@@ -108,6 +109,7 @@ final class World {
     return haveDisks()
         || plan.family() == Plan.Family.SURVIVORS
         || plan.family() == Plan.Family.CASCADE
+        || plan.family() == Plan.Family.RETURNS
         || (plan.family() == Plan.Family.REFOUNDING && plan.seed() % 2 == 0);
   }
 
