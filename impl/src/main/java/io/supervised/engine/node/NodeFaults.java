@@ -9,6 +9,9 @@ public final class NodeFaults {
 
   /** Closes the node's sockets while it keeps running, so that no traffic passes in either direction. */
   public static void closeSockets(Node node) {
+    // Otherwise the data grid could still answer the probe with which the others follow up the
+    // proof of death, and they would keep the node in their view.
+    node.parts.connections.cluster().isolate();
     node.parts.connections.network().close();
     node.parts.connections.cluster().simulateCrash();
   }
