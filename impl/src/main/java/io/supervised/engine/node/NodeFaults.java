@@ -9,9 +9,6 @@ public final class NodeFaults {
 
   /** Closes the node's sockets while it keeps running, so that no traffic passes in either direction. */
   public static void closeSockets(Node node) {
-    // Otherwise the data grid could still answer the probe with which the others follow up the
-    // proof of death, and they would keep the node in their view.
-    node.parts.connections.cluster().isolate();
     node.parts.connections.network().close();
     node.parts.connections.cluster().simulateCrash();
   }
@@ -31,6 +28,9 @@ public final class NodeFaults {
   /** Makes the node look like a killed process to the others. No new work starts, and its children are stopped afterwards. */
   public static void crash(Node node) {
     node.parts.gate.close();
+    // The sockets close one by one. A data grid that still answered the probe that follows the
+    // proof of death would stay in the view of the others.
+    node.parts.connections.cluster().isolate();
     closeSockets(node);
     node.leaveSequence().stopChildren();
     node.close();
