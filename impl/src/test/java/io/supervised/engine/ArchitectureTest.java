@@ -7,7 +7,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -16,6 +18,7 @@ import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 @AnalyzeClasses(
@@ -125,6 +128,18 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule packages_form_no_cycle =
       slices().matching(ENGINE + ".(**)").should().beFreeOfCycles();
+
+  /** The count includes {@code package-info}. */
+  @ArchTest
+  static void no_package_of_the_registry_has_more_than_35_files(JavaClasses classes) {
+    assertThat(classes.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().contains("$"))
+            .map(JavaClass::getPackageName)
+            .filter(name -> name.startsWith(ENGINE + ".registry"))
+            .collect(Collectors.groupingBy(name -> name, Collectors.counting())))
+        .isNotEmpty()
+        .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
+  }
 
   private static ArchRule uses(String area, String others) {
     String[] allowed = Stream.concat(Stream.of(area), Stream.of(others.split(" ")))

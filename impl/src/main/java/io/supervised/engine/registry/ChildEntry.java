@@ -5,6 +5,7 @@ import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.history.SupervisionHistory;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;

@@ -8,7 +8,8 @@
  * {@code TombstoneHorizon} keeps purged names from returning.
  *
  * <p>The subpackages persist the entries in journals or a table ({@code store}, beginning with {@code Store}), move those of passivated children out of
- * the heap ({@code spill}), and track which replicas are complete and current ({@code replica}).
+ * the heap ({@code spill}), and track which replicas are complete and current ({@code replica}). {@code history} has the part of an entry that
+ * the next holder continues from.
  *
  * <p>Reads run on the caller's thread, and may block. The area's own threads are named {@code supervised-<node>-<role>}:
  *

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.registry.GroupStatus;
+import io.supervised.engine.registry.history.GroupStatus;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Instant;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.supervised.engine.segment;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.RecentTerminations;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.SupervisionHistory;
+import io.supervised.engine.registry.history.RecentTerminations;
+import io.supervised.engine.registry.history.SupervisionHistory;
 import java.util.concurrent.CompletionStage;
 
 /** The services that a {@link SegmentSupervisor} needs from the rest of the node. */

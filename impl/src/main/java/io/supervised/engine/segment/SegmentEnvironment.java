@@ -7,7 +7,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.SupervisionHistory;
+import io.supervised.engine.registry.history.SupervisionHistory;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.base.wire.WireOutput;
+import io.supervised.engine.registry.history.RecentTerminations;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.supervised.RestartLimit;
 import io.supervised.Token;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.history.MoveHistory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

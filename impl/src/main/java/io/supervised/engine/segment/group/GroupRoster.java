@@ -2,7 +2,7 @@ package io.supervised.engine.segment.group;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.GroupStatus;
+import io.supervised.engine.registry.history.GroupStatus;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

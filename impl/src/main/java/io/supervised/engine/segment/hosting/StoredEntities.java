@@ -13,7 +13,7 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.SupervisionHistory;
+import io.supervised.engine.registry.history.SupervisionHistory;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry;
+package io.supervised.engine.registry.history;
 
 import io.supervised.Token;
 import java.util.UUID;
@@ -14,8 +14,7 @@ import java.util.UUID;
 public record MoveHistory(long moves, UUID lastOperation, Token minToken) {
 
   /** The history of a name that was never moved. */
-  public static final MoveHistory NONE =
-      new MoveHistory(0, DesiredState.NO_OPERATION, GroupStatus.NO_END);
+  public static final MoveHistory NONE = new MoveHistory(0, new UUID(0, 0), GroupStatus.NO_END);
 
   /** The history after one more move. */
   public MoveHistory moved(UUID operation) {

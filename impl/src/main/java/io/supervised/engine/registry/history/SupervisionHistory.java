@@ -1,4 +1,4 @@
-package io.supervised.engine.registry;
+package io.supervised.engine.registry.history;
 
 import java.time.Instant;
 import java.util.List;
@@ -82,12 +82,12 @@ public record SupervisionHistory(
   }
 
   /** Whether it needs format {@link #LEVEL}. */
-  boolean isExtended() {
+  public boolean isExtended() {
     return usedUntil != UNTRACKED || !terminations.all().isEmpty();
   }
 
   /** Whether a later child of the name needs nothing of it, once the retention of tombstones has passed. */
-  boolean isDispensable() {
+  public boolean isDispensable() {
     return extended(RecentTerminations.NONE, UNTRACKED).equals(NONE);
   }
 

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry;
+package io.supervised.engine.registry.history;
 
 import io.supervised.Token;
 
