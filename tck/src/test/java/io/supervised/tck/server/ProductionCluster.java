@@ -126,7 +126,7 @@ final class ProductionCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     try (ports;
         postgres) {
       endNodes();

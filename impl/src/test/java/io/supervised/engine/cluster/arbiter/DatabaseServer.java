@@ -13,8 +13,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -125,6 +126,8 @@ public final class DatabaseServer implements AutoCloseable {
     abstract List<String> run(Path folder, int port);
   }
 
+  private static final Map<Kind, Path> TEMPLATES = new ConcurrentHashMap<>();
+
   private final Path folder;
   private final String url;
   private final Kind kind;
@@ -144,10 +147,27 @@ public final class DatabaseServer implements AutoCloseable {
           }
         }),
         "no driver for " + kind);
-    Files.createDirectories(Path.of("target"));
-    folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "database");
-    run(folder, kind.prepare(folder));
+    folder = newFolder();
+    run(folder, words("cp", "-Rp", template(kind) + "/.", folder));
     startAgain();
+  }
+
+  private static Path newFolder() throws IOException {
+    return Files.createTempDirectory(
+        Files.createDirectories(Path.of("target").toAbsolutePath()), "database");
+  }
+
+  /** The files of an empty server, which take it seconds to create. */
+  private static Path template(Kind kind) throws IOException {
+    synchronized (kind) {
+      if (!TEMPLATES.containsKey(kind)) {
+        Path template = newFolder();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(template.toFile())));
+        run(template, kind.prepare(template));
+        TEMPLATES.put(kind, template);
+      }
+      return TEMPLATES.get(kind);
+    }
   }
 
   public String url() {
@@ -180,13 +200,18 @@ public final class DatabaseServer implements AutoCloseable {
     return TestDatabase.sourceOf(this::connect);
   }
 
+  /** A new {@linkplain TestDatabase#poolOf pool}, for tests that leave their sessions unchanged. */
+  public DataSource pool() {
+    return TestDatabase.poolOf(this::connect);
+  }
+
   /** Suspends the server, as if the network had failed, or resumes it. */
   void hang(boolean hang) {
     run(folder, words("kill", hang ? "-STOP" : "-CONT", process.pid()));
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     process.destroy();
     try {
       if (!process.waitFor(30, TimeUnit.SECONDS)) {
@@ -196,9 +221,12 @@ public final class DatabaseServer implements AutoCloseable {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
-    try (Stream<Path> files = Files.walk(folder)) {
-      files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-    }
+    delete(folder.toFile());
+  }
+
+  private static void delete(File file) {
+    Stream.ofNullable(file.listFiles()).flatMap(Stream::of).forEach(DatabaseServer::delete);
+    file.delete();
   }
 
   private static List<String> asThisUser(Object... command) {

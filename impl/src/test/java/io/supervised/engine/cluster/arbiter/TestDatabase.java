@@ -5,7 +5,9 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 
@@ -50,6 +52,22 @@ public final class TestDatabase implements AutoCloseable {
           }
           throw new UnsupportedOperationException(method.getName());
         });
+  }
+
+  /** Reuses connections, because opening one takes a server much longer than a query. They end with the server. */
+  public static DataSource poolOf(ConnectionSupplier server) {
+    Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    return sourceOf(() -> {
+      Connection free = idle.poll();
+      Connection real = free == null || free.isClosed() ? server.connection() : free;
+      return overriding(real, "close", returned -> {
+        if (!returned.isClosed() && !returned.getAutoCommit()) {
+          returned.rollback();
+          returned.setAutoCommit(true);
+        }
+        idle.add(returned);
+      });
+    });
   }
 
   /** The action that replaces a method of a connection. */

@@ -162,7 +162,7 @@ class QueriesTest {
   @Tag("processes")
   void with_a_database_server(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
-      checkIndexTable(QueryCluster.pooled(server.source()));
+      checkIndexTable(server.pool());
     }
   }
 

@@ -15,7 +15,6 @@ import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
@@ -23,13 +22,10 @@ import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
-import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -54,16 +50,6 @@ final class QueryCluster implements AutoCloseable {
         options -> options.with(
             Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
                 .with(new FailurePolicy(true, TestTimeouts.SOON))));
-  }
-
-  /** Reuses connections, because opening one takes a server much longer than a query. They end with the server. */
-  static DataSource pooled(DataSource server) {
-    Queue<Connection> idle = new ConcurrentLinkedQueue<>();
-    return TestDatabase.sourceOf(() -> {
-      Connection free = idle.poll();
-      Connection real = free == null || free.isClosed() ? server.getConnection() : free;
-      return TestDatabase.overriding(real, "close", idle::add);
-    });
   }
 
   <T> ClusterSupervisor start(String name, Class<T> type, Function<ChildContext, T> instances) {

@@ -113,10 +113,7 @@ class ClusterKillTest {
     for (int node : order) {
       start(node, places.apply(node), answers);
     }
-    await()
-        .atMost(START)
-        .until(() ->
-            order.stream().allMatch(node -> Files.exists(Path.of(answers + ".joined-" + node))));
+    await().atMost(START).until(() -> StoredProcess.haveAllJoined(answers));
     int before = read(answers).size();
     await().atMost(START).until(() -> read(answers).size() > before + ANSWERS);
     return answers;

@@ -82,12 +82,21 @@ final class StoredProcess {
             name + " " + answer.count() + " " + answer.token().round() + "\n",
             StandardOpenOption.CREATE,
             StandardOpenOption.APPEND);
+        if (haveAllJoined(Path.of(arguments[3]))) {
+          continue;
+        }
       } catch (StoreUnavailableException refused) {
         Files.writeString(Path.of(arguments[3] + ".refused-" + number), name);
       } catch (SupervisedException notNow) {
-        LockSupport.parkNanos(BACKOFF.toNanos()); // leaves the CPU to the nodes that are starting
+        // only acknowledged calls are checked
       }
+      LockSupport.parkNanos(BACKOFF.toNanos()); // leaves the CPU to the nodes that are starting
     }
+  }
+
+  static boolean haveAllJoined(Path answers) {
+    return IntStream.range(0, NODES)
+        .allMatch(node -> Files.exists(Path.of(answers + ".joined-" + node)));
   }
 
   static List<String> names() {
@@ -98,7 +107,7 @@ final class StoredProcess {
     if (!where.startsWith("jdbc:")) {
       return Store.in(Path.of(where), CLUSTER, SEGMENTS, false, Clock.systemUTC());
     }
-    DataSource database = TestDatabase.sourceOf(() -> DriverManager.getConnection(where));
+    DataSource database = TestDatabase.poolOf(() -> DriverManager.getConnection(where));
     return Store.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC());
   }
 

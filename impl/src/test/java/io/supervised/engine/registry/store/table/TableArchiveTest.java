@@ -75,10 +75,10 @@ class TableArchiveTest {
   @Tag("processes")
   void real_servers_index_a_released_table(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
-      migratesAndAnswers(server.source());
-      countsByName(server.source());
-      lossIsReported(server.source());
-      frozenNodeRevivesNothing(server.source());
+      migratesAndAnswers(server.pool());
+      countsByName(server.pool());
+      lossIsReported(server.pool());
+      frozenNodeRevivesNothing(server.pool());
       stores.forEach(Store::close);
       maintenanceStopsNoWrite(server.source());
     }
