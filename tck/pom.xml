@@ -263,7 +263,8 @@
             </goals>
             <configuration>
               <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
-              <!-- two tests at a time in the classes that ask for it -->
+              <!-- one JVM, so that a test can run alone; two tests at a time in the classes that ask for it -->
+              <forkCount>1</forkCount>
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
                 <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>

@@ -2,6 +2,7 @@ package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,7 +23,8 @@ final class Caller implements AutoCloseable {
   private static final int MOST_FAILURES = 100;
 
   /** Without it, the callers take the CPU from the server that is starting. */
-  private static final Duration THINK_TIME = Duration.ofMillis(5);
+  private static final Duration THINK_TIME =
+      Duration.ofMillis((long) (5 * Eventually.multiplier()));
 
   private final ServerNode node;
   private final List<Question> questions;

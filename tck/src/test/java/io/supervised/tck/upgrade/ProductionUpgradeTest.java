@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * creates, wakes and deletes entities. The system property {@code upgrades} repeats it, and {@code upgrade.deadline} shortens the deadline of calls,
  * which allows for a busy machine.
  */
+@Isolated("its six nodes use CPU time for as long as other tests delay it")
 @Tag("proves:rolling-upgrade")
 @Tag("processes")
 class ProductionUpgradeTest {
@@ -58,7 +60,7 @@ class ProductionUpgradeTest {
   }
 
   @AfterEach
-  void end() throws IOException {
+  void end() {
     running.forEach(BuildProcess::kill);
     server.close();
   }

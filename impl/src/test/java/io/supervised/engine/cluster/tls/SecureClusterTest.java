@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,9 @@ class SecureClusterTest {
 
   private static final String SECRET = "what-only-our-nodes-know";
   private static final String NEXT = "what-they-will-know-tomorrow";
+
+  /** Without it, the caller takes the CPU from the nodes that derive their keys. */
+  private static final Duration THINK_TIME = Duration.ofMillis(5);
 
   /** A call fails while its node has no lease, and other tests can stall this JVM for longer than the default lease. */
   private static final OwnershipOptions LONG_LEASE = new OwnershipOptions(
@@ -193,6 +197,7 @@ class SecureClusterTest {
       for (; !ending.get(); rounds.incrementAndGet()) {
         a.child(Door.class, "door").call(Door::knock);
         b.child(Door.class, "door").call(Door::knock);
+        LockSupport.parkNanos(THINK_TIME.toNanos());
       }
     });
     int members = 2;
