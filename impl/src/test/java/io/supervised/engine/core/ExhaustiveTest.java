@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("proves:one-node")
 @Tag("proves:takeover")
 @Tag("proves:survivor")
-@Tag("simulation")
+@Tag("proof")
 class ExhaustiveTest {
 
   private static final int FOR_SIX_STEPS = 3_000;

@@ -30,11 +30,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 @ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
+@Tag("slow")
 class LifeSocketTest {
 
   private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
