@@ -2,7 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.commit.HeldReply;
+import io.supervised.engine.child.commit.CallCommit.HeldReply;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
 import java.lang.reflect.InvocationTargetException;

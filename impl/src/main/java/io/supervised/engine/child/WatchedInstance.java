@@ -2,7 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.commit.HeldReply;
+import io.supervised.engine.child.commit.CallCommit.HeldReply;
 import io.supervised.engine.child.state.StateRules;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

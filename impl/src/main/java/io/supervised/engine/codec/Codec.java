@@ -25,8 +25,7 @@ public final class Codec {
   private final Codec serializing;
   private final int maxBytes;
   private final ImmutabilityCheck immutability;
-  private final ValueWriter valueWriter;
-  private final ValueReader valueReader;
+  private final ValueCodec valueCodec;
   private final ThrownWriter thrownWriter;
   private final ThrownReader thrownReader;
 
@@ -78,8 +77,7 @@ public final class Codec {
     FieldFormat fields =
         byField == null ? null : byField.apply(new StateSerialization(serializing));
     this.immutability = new ImmutabilityCheck(context, maxBytes / SHARED_STRING_LIMIT_DIVISOR);
-    this.valueWriter = new ValueWriter(context, maxBytes, fields);
-    this.valueReader = new ValueReader(context, fields, null);
+    this.valueCodec = new ValueCodec(context, maxBytes, fields);
     ExceptionAdapter adapter = ServiceLoader.load(
             ExceptionAdapter.class, Codec.class.getClassLoader())
         .findFirst()
@@ -127,7 +125,7 @@ public final class Codec {
    * @throws SerializationException if a value cannot be serialized, or their total size exceeds the limit
    */
   public byte[] encode(@Nullable Object[] values, String label) {
-    return valueWriter.write(values, label);
+    return valueCodec.write(values, label);
   }
 
   /**
@@ -139,7 +137,7 @@ public final class Codec {
    */
   public @Nullable Object[] decode(byte[] bytes, int offset, int length, String label) {
     Objects.checkFromIndexSize(offset, length, bytes.length);
-    return valueReader.read(new TaggedReader(bytes, offset, length), label);
+    return valueCodec.read(new TaggedReader(bytes, offset, length), label, null);
   }
 
   /** Encodes any throwable, truncated if it would exceed the size limit. Never throws. */

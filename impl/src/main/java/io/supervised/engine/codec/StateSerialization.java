@@ -185,7 +185,7 @@ public record StateSerialization(Codec codec) {
         return references().resolve(reference);
       }
     };
-    return new ValueWriter(codec.context().with(observing), maxBytes(), null)
+    return new ValueCodec(codec.context().with(observing), maxBytes(), null)
         .write(new Object[] {value}, path);
   }
 
@@ -197,8 +197,8 @@ public record StateSerialization(Codec codec) {
 
   /** As {@link Codec#decode}, for a frame that another release may have written: a value can be a {@link MissingClass}. */
   public @Nullable Object[] decode(byte[] frame, String path, Consumer<FieldChange> changes) {
-    return new ValueReader(codec.context(), null, changes)
-        .read(new TaggedReader(frame, 0, frame.length), path);
+    return new ValueCodec(codec.context(), maxBytes(), null)
+        .read(new TaggedReader(frame, 0, frame.length), path, changes);
   }
 
   public SerializationException notAllowed(Class<?> type, String path) {

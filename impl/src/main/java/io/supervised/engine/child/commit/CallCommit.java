@@ -47,6 +47,11 @@ public final class CallCommit {
     Object invoke() throws IllegalAccessException, InvocationTargetException;
   }
 
+  /** The result of a method that has returned, held back until its state is replicated. No code of the bean is pending. */
+  public static final class HeldReply extends CompletableFuture<@Nullable Object> {
+    private HeldReply() {}
+  }
+
   /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder. */
   public CallCommit(CommitContext child, CallMode mode, @Nullable ReceiptRecorder receipt) {
     this.child = child;

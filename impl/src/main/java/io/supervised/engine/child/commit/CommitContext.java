@@ -75,7 +75,7 @@ public interface CommitContext {
   /** Keeps the mailbox from starting the next call. The executor accepts one task, after which the mailbox continues. */
   Executor extendTurn();
 
-  /** Whether the caller of the call that has the turn accepts a {@link HeldReply}. */
+  /** Whether the caller of the call that has the turn accepts a {@link CallCommit.HeldReply}. */
   boolean mayHoldReply();
 
   /**

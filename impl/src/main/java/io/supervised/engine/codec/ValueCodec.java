@@ -3,20 +3,24 @@ package io.supervised.engine.codec;
 import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.StateSerialization.FieldChange;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.StreamCorruptedException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the values of one call into a frame: how many, each in its short form or as a mark, then the marked ones by field or as a Java stream. */
-final class ValueWriter {
+/** Converts the values of one call to a frame and back. The frame has their number, each in its short form or as a mark, then the marked ones by field or as a Java stream. */
+final class ValueCodec {
 
   private final CodecContext context;
   private final int maxBytes;
 
   private final @Nullable FieldFormat byField;
 
-  ValueWriter(CodecContext context, int maxBytes, @Nullable FieldFormat byField) {
+  ValueCodec(CodecContext context, int maxBytes, @Nullable FieldFormat byField) {
     this.byField = byField;
     this.context = context;
     this.maxBytes = maxBytes;
@@ -124,12 +128,13 @@ final class ValueWriter {
       SerializationException known =
           abortCause == null ? firstFailure.exception(values[at], start) : null;
       throw known == null
-          ? explain(typeName(values[at]), start, abortCause == null ? failure : abortCause, bytes)
+          ? writeFailure(
+              typeName(values[at]), start, abortCause == null ? failure : abortCause, bytes)
           : known;
     }
   }
 
-  private SerializationException explain(
+  private SerializationException writeFailure(
       String typeName, String start, @Nullable Throwable reason, BoundedOutput bytes) {
     if (bytes.hasOverflowed()) {
       return MESSAGES.tooLarge(typeName, start, maxBytes);
@@ -141,5 +146,100 @@ final class ValueWriter {
 
   private static String typeName(@Nullable Object value) {
     return value == null ? "null" : value.getClass().getTypeName();
+  }
+
+  /**
+   * Reports any invalid input as a {@link SerializationException}.
+   *
+   * @param changes null unless the frame was stored, so that another release may have written it
+   */
+  @Nullable
+  Object[] read(TaggedReader in, String label, @Nullable Consumer<FieldChange> changes) {
+    int size = in.remaining();
+    try {
+      @Nullable Object[] values = new @Nullable Object[in.size(1)];
+      BitSet objects = readShortForms(in, values);
+      if (objects.isEmpty()) {
+        in.end();
+      } else if (byField != null && !in.isJavaStream()) {
+        @Nullable Object[] read = byField.read(in.rest().readAllBytes(), label);
+        if (read.length != objects.cardinality()) {
+          throw new StreamCorruptedException(
+              read.length + " objects for " + objects.cardinality() + " marks");
+        }
+        int next = 0;
+        for (int at = objects.nextSetBit(0); at >= 0; at = objects.nextSetBit(at + 1)) {
+          values[at] = read[next++];
+        }
+      } else {
+        readObjects(in, values, objects, label, changes);
+      }
+      return values;
+    } catch (SerializationException e) {
+      throw e;
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      throw MESSAGES.unreadable("unknown", label, size, e, e);
+    }
+  }
+
+  /** Reads all values that have a short form; the indexes of the others are returned. */
+  private static BitSet readShortForms(TaggedReader in, @Nullable Object[] values)
+      throws IOException {
+    BitSet objects = new BitSet();
+    for (int i = 0; i < values.length; i++) {
+      if (in.isObject()) {
+        objects.set(i);
+      } else {
+        values[i] = in.value();
+      }
+    }
+    return objects;
+  }
+
+  private void readObjects(
+      TaggedReader in,
+      @Nullable Object[] values,
+      BitSet objects,
+      String label,
+      @Nullable Consumer<FieldChange> changes) {
+    int size = in.remaining();
+    StreamFilter filter = new StreamFilter(context.allowed(), size);
+    int at = objects.nextSetBit(0);
+    Throwable failure = null;
+    InputStream rest = in.rest();
+    try (ValueInput stream = changes != null
+        ? new StoredValueInput(rest, context, filter, changes)
+        : new ValueInput(rest, context, filter)) {
+      for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
+        at = next;
+        values[at] = stream.readValue();
+      }
+      if (rest.available() > 0) {
+        throw new StreamCorruptedException(rest.available() + " bytes after the last value");
+      }
+    } catch (IOException
+        | ClassNotFoundException
+        | RuntimeException
+        | LinkageError
+        | StackOverflowError e) {
+      failure = e;
+    }
+    // a class may swallow the exception for a refused field
+    if (failure != null || filter.refused() != null) {
+      throw readFailure(ObjectPath.start(label, at, values.length), size, failure, filter);
+    }
+  }
+
+  private static SerializationException readFailure(
+      String path, int size, @Nullable Throwable failure, StreamFilter filter) {
+    String refused = filter.refused();
+    if (refused != null) {
+      return ContainerBoundTypes.refused(refused, path);
+    } else if (filter.isTooDeep() || failure == null || failure instanceof StackOverflowError) {
+      return MESSAGES.tooDeep(filter.latest(), path, StreamFilter.MAX_DEPTH);
+    } else if (failure instanceof ClassNotFoundException missing) {
+      return MESSAGES.unknownClass(String.valueOf(missing.getMessage()), path, missing);
+    }
+    return MESSAGES.unreadable(filter.latest(), path, size, failure, failure);
   }
 }
