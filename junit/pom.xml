@@ -107,4 +107,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>all</id>
+      <properties>
+        <!-- the slow tests leave more than half of the CPU time idle -->
+        <forkCount>3</forkCount>
+      </properties>
+    </profile>
+  </profiles>
 </project>
