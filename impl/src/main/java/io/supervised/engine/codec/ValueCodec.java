@@ -12,7 +12,7 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the values of one call to a frame and back. The frame has their number, each in its short form or as a mark, then the marked ones by field or as a Java stream. */
+/** Converts the values of one call to a frame and back. A frame has a count, each value in its short form or as a mark, then the marked ones by field or as a Java stream. */
 final class ValueCodec {
 
   private final CodecContext context;
