@@ -47,6 +47,8 @@ final class StoreWriter implements CommitTargets.Storage {
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
   private static final int AVERAGED_BATCHES = 8;
+  private static final int MIN_GATHERED_WRITES = 8;
+  private static final long MAX_GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final StoreBackend backend;
   private final FailurePolicy policy;
@@ -331,7 +333,8 @@ final class StoreWriter implements CommitTargets.Storage {
     return notReplaced;
   }
 
-  private void written(List<EntryChange> batch, Set<String> notReplaced) {
+  private void written(List<EntryChange> batch, Set<String> notReplaced)
+      throws InterruptedException {
     List<EntryChange> written = new ArrayList<>(batch.size());
     for (EntryChange change : batch) {
       if (notReplaced.contains(change.key())) {
@@ -346,9 +349,22 @@ final class StoreWriter implements CommitTargets.Storage {
       }
     }
     batchEnds();
+    int concurrent = backlog.queued();
     Batch.run(() -> backlog.written(written));
     if (!backlog.isBehind()) {
       status.caughtUp();
+      gather(concurrent);
+    }
+  }
+
+  /**
+   * Lets the callers of the last batch join the next one, because a statement costs a database much more than a row. Waits only if there are
+   * many concurrent writes, and no longer than a write takes.
+   */
+  private void gather(int concurrent) throws InterruptedException {
+    if (backend.isShared() && concurrent >= MIN_GATHERED_WRITES) {
+      backlog.awaitQueued(
+          concurrent, Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS)));
     }
   }
 

@@ -34,6 +34,9 @@ final class WriteBacklog {
   private boolean suspended;
   private boolean woken;
 
+  /** The number of queued keys below which a new one need not wake the writer. */
+  private int wanted;
+
   /** Marks a key dirty without waiting for it. */
   synchronized void add(EntryChange change) {
     enqueue(change, behind);
@@ -41,13 +44,15 @@ final class WriteBacklog {
 
   /** Marks a key dirty, and notifies the waiter of the outcome. */
   void add(Waiter waiter) {
-    notifying(callbacks -> {
+    List<Runnable> callbacks = new ArrayList<>();
+    synchronized (this) {
       DirtyEntry entry = enqueue(waiter.change(), suspended ? behind : awaited);
       entry.add(waiter);
       if (suspended) {
         entry.release(callbacks);
       }
-    });
+    }
+    callbacks.forEach(Runnable::run);
   }
 
   private DirtyEntry enqueue(EntryChange change, Map<String, DirtyEntry> queue) {
@@ -61,7 +66,9 @@ final class WriteBacklog {
       behind.remove(key);
       queue.put(key, entry);
     }
-    notifyAll();
+    if (queued() >= wanted) {
+      notifyAll();
+    }
     return entry;
   }
 
@@ -75,12 +82,22 @@ final class WriteBacklog {
     isolated.remove(key);
   }
 
+  /** Waits until so many keys or a full batch are queued, the time has passed, or {@link #wake} is called. For the one thread that writes. */
+  synchronized void awaitQueued(int keys, Duration timeout) throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
+    wanted = Math.min(keys, BATCH_ENTRIES);
+    try {
+      while (!woken && queued() < wanted && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } finally {
+      wanted = 0;
+    }
+  }
+
   /** Waits for a dirty key or {@link #wake}, and returns the next batch, which stays dirty. It is empty if the wait ends without one. */
   synchronized List<EntryChange> nextBatch(Duration timeout) throws InterruptedException {
-    long end = System.nanoTime() + timeout.toNanos();
-    while (!woken && queued() == 0 && end - System.nanoTime() > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-    }
+    awaitQueued(1, timeout);
     Map<String, EntryChange> batch = new LinkedHashMap<>();
     long bytes = 0;
     for (Map<String, DirtyEntry> queue : List.of(awaited, behind)) {
