@@ -1,13 +1,16 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.IndexedFields;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.store.table.IndexedType;
 import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.engine.segment.hosting.StoredEntities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -42,12 +45,12 @@ public final class IndexedTypes {
           parts.configuration.cluster().name(),
           prefix,
           fields.schema(),
-          new Reader(prefix, fields, parts.stateCodec)));
+          new Reader(prefix, BeanNames.all(bean), fields, parts.stateCodec)));
     });
     return types;
   }
 
-  private record Reader(String prefix, IndexedFields fields, Codec codec)
+  private record Reader(String prefix, List<String> beans, IndexedFields fields, Codec codec)
       implements IndexedType.Reader {
     @Override
     public IndexedValues values(String name, Snapshot state) {
@@ -60,6 +63,11 @@ public final class IndexedTypes {
     @Override
     public String id(String name) {
       return EntityType.idAfter(prefix, name);
+    }
+
+    @Override
+    public Snapshot visibleState(ChildEntry entry, ChildEntry state) {
+      return StoredEntities.visibleState(beans, entry, state);
     }
   }
 }

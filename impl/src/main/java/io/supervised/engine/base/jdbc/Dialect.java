@@ -42,7 +42,7 @@ public enum Dialect {
 
   /** The clause that limits the rows of an ordered query. */
   public String limit(int rows) {
-    return this == MYSQL || this == MARIADB
+    return this == MYSQL || this == MARIADB || this == POSTGRESQL
         ? " LIMIT " + rows
         : " OFFSET 0 ROWS FETCH FIRST " + rows + " ROWS ONLY";
   }

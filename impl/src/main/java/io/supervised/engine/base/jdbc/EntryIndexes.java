@@ -77,6 +77,7 @@ public final class EntryIndexes {
     return (dialect.hasIndexTable() ? Tables.INDEX.script(dialect) : "")
         + (dialect == Dialect.POSTGRESQL
             ? OF_STATES.formatted(online ? "CONCURRENTLY " : "") + ";\n"
+                + SummarySchema.script(online)
             : "");
   }
 

@@ -25,6 +25,16 @@ public record Condition(int field, List<Range> ranges) {
     }
   }
 
+  /** Whether each range is a single key. */
+  public boolean listsKeys() {
+    for (Range range : ranges) {
+      if (!range.isSingle()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   public boolean includes(String key) {
     for (Range range : ranges) {
       if (range.from().compareTo(key) <= 0 && key.compareTo(range.to()) < 0) {

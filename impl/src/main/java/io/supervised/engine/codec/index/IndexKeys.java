@@ -69,37 +69,42 @@ public final class IndexKeys {
   }
 
   private static String payload(Object value) {
-    if (value instanceof Double || value instanceof Float) {
+    if (value instanceof String text) {
+      return text(text);
+    } else if (value instanceof Double || value instanceof Float) {
       long bits = Double.doubleToLongBits(((Number) value).doubleValue() + 0.0); // -0.0 becomes 0.0
-      return number(bits < 0 ? bits ^ Long.MAX_VALUE : bits);
+      return numbers(bits < 0 ? bits ^ Long.MAX_VALUE : bits);
     } else if (value instanceof Number number) {
       return decimal(new BigDecimal(number.toString()).stripTrailingZeros());
     } else if (value instanceof Duration time) {
-      return number(time.getSeconds()) + number(time.getNano());
+      return numbers(time.getSeconds(), time.getNano());
     } else if (value instanceof Instant time) {
-      return number(time.getEpochSecond()) + number(time.getNano());
+      return numbers(time.getEpochSecond(), time.getNano());
     } else if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
       return payload(Instant.from((TemporalAccessor) value));
     } else if (value instanceof LocalDateTime time) {
       return payload(time.toInstant(ZoneOffset.UTC));
     } else if (value instanceof LocalDate date) {
-      return number(date.toEpochDay());
+      return numbers(date.toEpochDay());
     } else if (value instanceof LocalTime time) {
-      return number(time.toNanoOfDay());
+      return numbers(time.toNanoOfDay());
     } else if (value instanceof OffsetTime time) {
-      return number(
+      return numbers(
           time.toLocalTime().toNanoOfDay() - time.getOffset().getTotalSeconds() * NANOS_PER_SECOND);
     } else if (value instanceof YearMonth month) {
       return payload(month.atDay(1));
     } else if (value instanceof Year year) {
-      return number(year.getValue());
+      return numbers(year.getValue());
     }
     return text(value.toString());
   }
 
-  private static String number(long value) {
-    return new String(
-        ByteBuffer.allocate(Long.BYTES).putLong(value ^ Long.MIN_VALUE).array(), ISO_8859_1);
+  private static String numbers(long... values) {
+    ByteBuffer bytes = ByteBuffer.allocate(values.length * Long.BYTES);
+    for (long value : values) {
+      bytes.putLong(value ^ Long.MIN_VALUE);
+    }
+    return new String(bytes.array(), ISO_8859_1);
   }
 
   /** The sign, the exponent and the digits. A negative number has the complement of the last two, and ends with a byte above all digits. */
@@ -107,8 +112,8 @@ public final class IndexKeys {
     if (value.signum() == 0) {
       return "0";
     }
-    String magnitude =
-        number((long) value.precision() - value.scale()) + value.unscaledValue().abs();
+    String magnitude = numbers((long) value.precision() - value.scale())
+        + value.unscaledValue().abs();
     if (value.signum() > 0) {
       return "1" + magnitude;
     }
@@ -119,8 +124,15 @@ public final class IndexKeys {
 
   /** Encodes each UTF-16 unit as UTF-8 does, which keeps the order of {@link String#compareTo} and unpaired surrogates. */
   public static String text(String text) {
-    StringBuilder bytes = new StringBuilder(text.length());
-    for (int at = 0; at < text.length(); at++) {
+    int ascii = 0;
+    while (ascii < text.length() && text.charAt(ascii) < 0x80) {
+      ascii++;
+    }
+    if (ascii == text.length()) {
+      return text;
+    }
+    StringBuilder bytes = new StringBuilder().append(text, 0, ascii);
+    for (int at = ascii; at < text.length(); at++) {
       char unit = text.charAt(at);
       if (unit >= 0x800) {
         bytes.append((char) (0xe0 | (unit >> 12))).append((char) (0x80 | ((unit >> 6) & 0x3f)));

@@ -149,19 +149,10 @@ public record IndexedField(
     return isEnum() ? constants.get(text) : StoredScalars.parse(text, valueClass());
   }
 
-  /** The distinct keys of a value. A collection has one for each element. */
-  public List<String> keys(@Nullable Object value) {
-    if (!collection) {
-      return List.of(key(value));
-    }
-    return value instanceof List<?> elements
-        ? elements.stream().map(this::key).distinct().toList()
+  /** The distinct keys of the elements of a collection, which may be null. */
+  static List<String> keysOfElements(@Nullable Object collection) {
+    return collection instanceof List<?> elements
+        ? elements.stream().map(IndexKeys::of).distinct().toList()
         : List.of();
-  }
-
-  /** All entities share the few keys of an enum or a boolean, so that a scan finds them in the CPU's cache. */
-  private String key(@Nullable Object value) {
-    String key = IndexKeys.of(value);
-    return isEnum() || value instanceof Boolean ? key.intern() : key;
   }
 }

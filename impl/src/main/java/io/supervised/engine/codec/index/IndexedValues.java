@@ -3,33 +3,46 @@ package io.supervised.engine.codec.index;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The values and keys of one entity, by the position of their field in an {@link IndexSchema}. Immutable. */
 public final class IndexedValues {
   private final @Nullable Object[] values;
 
-  /** The key of each field that has exactly one, which a scan reaches faster without a list. */
+  /** The key of each field that is not a collection, which a scan reaches faster without a list. */
   private final @Nullable String[] soleKeys;
 
-  /** The keys of the other fields, if there are any. */
+  /** The keys of the collections. */
   private final Map<Integer, List<String>> otherKeys;
 
   /** Takes what {@link IndexedField#read} accepts. */
   public IndexedValues(IndexSchema schema, @Nullable Object[] stored) {
-    values = new Object[stored.length];
-    soleKeys = new String[stored.length];
-    Map<Integer, List<String>> others = new HashMap<>();
-    for (int at = 0; at < stored.length; at++) {
-      values[at] = schema.fields().get(at).read(stored[at]);
-      List<String> keys = schema.fields().get(at).keys(values[at]);
-      if (keys.size() == 1) {
-        soleKeys[at] = keys.get(0);
-      } else if (!keys.isEmpty()) {
-        others.put(at, keys);
+    this(schema, at -> schema.fields().get(at).read(stored[at]));
+    for (int at = 0; at < soleKeys.length; at++) {
+      // All entities share these few keys, so that a scan finds them in the CPU's cache.
+      if (soleKeys[at] != null
+          && (schema.fields().get(at).isEnum() || values[at] instanceof Boolean)) {
+        soleKeys[at] = soleKeys[at].intern();
       }
     }
-    otherKeys = Map.copyOf(others);
+  }
+
+  /** Takes what {@link #value} returns, and asks for each field once, in their order. */
+  public IndexedValues(IndexSchema schema, IntFunction<@Nullable Object> valueOfField) {
+    values = new Object[schema.fields().size()];
+    soleKeys = new String[values.length];
+    Map<Integer, List<String>> ofCollections = Map.of();
+    for (int at = 0; at < values.length; at++) {
+      values[at] = valueOfField.apply(at);
+      if (schema.fields().get(at).collection()) {
+        ofCollections = new HashMap<>(ofCollections);
+        ofCollections.put(at, IndexedField.keysOfElements(values[at]));
+      } else {
+        soleKeys[at] = IndexKeys.of(values[at]);
+      }
+    }
+    otherKeys = ofCollections;
   }
 
   public @Nullable Object value(int field) {
@@ -42,7 +55,7 @@ public final class IndexedValues {
     return sole != null ? List.of(sole) : otherKeys.getOrDefault(field, List.of());
   }
 
-  /** Null unless the field has exactly one key, as each has that is not a collection. */
+  /** Null for a collection. */
   @Nullable
   String soleKey(int field) {
     return field == Selection.BY_ID ? IndexKeys.NULL : soleKeys[field];

@@ -107,4 +107,11 @@ public interface QueryLog extends BasicLogger {
       value =
           "The condition '%s' is invalid. Write field=value, field<value, field>value, field^=prefix, or !field for null")
   IllegalArgumentException invalidCondition(String condition);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7716,
+      value =
+          "Cannot add summaries to table supervised_index: %s. Queries of passivated entities are slower without them. Run the statements that 'supervised schema postgresql --queries' prints")
+  void summariesNotInstalled(String reason);
 }

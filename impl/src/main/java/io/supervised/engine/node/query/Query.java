@@ -130,8 +130,12 @@ public final class Query implements EntityQuery {
       throw QueryLog.LOG.outOfRange("page size", limit, 1, MAX_SIZE);
     }
     List<Match> found = first(columns, cursor == null ? null : position(cursor), limit + 1);
+    List<R> rows = new ArrayList<>();
+    for (Match match : found.subList(0, Math.min(limit, found.size()))) {
+      rows.add(row.apply(match));
+    }
     return new QueryPage<>(
-        found.stream().limit(limit).map(row).toList(),
+        rows,
         found.size() > limit
             ? Optional.of(cursor(found.get(limit - 1).position()))
             : Optional.empty());

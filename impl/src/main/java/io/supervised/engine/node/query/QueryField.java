@@ -25,12 +25,13 @@ record QueryField(int position, IndexedField field, DeclaredType type) {
 
   static QueryField named(String name, QuerySource source) {
     List<IndexedField> fields = source.fields().schema().fields();
-    List<String> names = fields.stream().map(IndexedField::name).toList();
-    int position = names.indexOf(name);
-    if (position < 0) {
-      throw QueryLog.LOG.unknownField(source.bean().name(), name, names);
+    for (int position = 0; position < fields.size(); position++) {
+      if (fields.get(position).name().equals(name)) {
+        return new QueryField(position, fields.get(position), source.fields().type(position));
+      }
     }
-    return new QueryField(position, fields.get(position), source.fields().type(position));
+    throw QueryLog.LOG.unknownField(
+        source.bean().name(), name, fields.stream().map(IndexedField::name).toList());
   }
 
   Class<?> valueClass() {

@@ -14,11 +14,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the record of a query's rows, and creates its instances. */
 final class RowType<R> {
+  /** The JDK creates them anew for each caller. */
+  private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
+    @Override
+    protected List<RecordComponent> computeValue(Class<?> type) {
+      return List.of(type.getRecordComponents());
+    }
+  };
+
   private final Constructor<R> constructor;
   private final List<Integer> columns = new ArrayList<>();
   private final List<Function<Match, @Nullable Object>> components = new ArrayList<>();
@@ -27,7 +34,7 @@ final class RowType<R> {
     if (!type.isRecord()) {
       throw QueryLog.LOG.wrongComponent("id", type.getName(), "a String in a record");
     }
-    for (RecordComponent component : type.getRecordComponents()) {
+    for (RecordComponent component : COMPONENTS.get(type)) {
       if (!component.getName().equals("id")) {
         add(component, QueryField.named(component.getName(), source));
       } else if (component.getType() == String.class) {
@@ -37,9 +44,8 @@ final class RowType<R> {
       }
     }
     try {
-      constructor = type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
-          .map(RecordComponent::getType)
-          .toArray(Class<?>[]::new));
+      constructor = type.getDeclaredConstructor(
+          COMPONENTS.get(type).stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
     } catch (NoSuchMethodException impossible) { // every record has its canonical constructor
       throw new IllegalStateException(impossible);
     }
@@ -61,12 +67,11 @@ final class RowType<R> {
     columns.add(column.position());
     components.add(match -> {
       Object value = match.values().get(component.getName());
-      if (!(value instanceof List<?> stored)) {
+      if (value == null || !collection) {
         return value == null ? null : column.fromStored(value);
       }
-      List<?> elements = stored.stream()
-          .map(each -> each == null ? null : column.fromStored(each))
-          .toList();
+      List<?> elements = ((List<?>) value)
+          .stream().map(each -> each == null ? null : column.fromStored(each)).toList();
       return declared.raw() == Set.class ? new LinkedHashSet<>(elements) : elements;
     });
   }
@@ -78,8 +83,11 @@ final class RowType<R> {
 
   R create(Match match) {
     try {
-      return constructor.newInstance(
-          components.stream().map(component -> component.apply(match)).toArray());
+      @Nullable Object[] arguments = new Object[components.size()];
+      for (int at = 0; at < arguments.length; at++) {
+        arguments[at] = components.get(at).apply(match);
+      }
+      return constructor.newInstance(arguments);
     } catch (ReflectiveOperationException | IllegalArgumentException refused) {
       Throwable cause = Objects.requireNonNullElse(refused.getCause(), refused);
       throw QueryLog.LOG.rowRefused(

@@ -2,10 +2,12 @@ package io.supervised.engine.node.query;
 
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Match;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.table.IndexTable;
@@ -20,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the candidates of the index table by the rules that the holders apply, so that both give the same result. Used for one query. */
-final class TableScan {
+final class TableScan implements IndexTable.Candidates {
   private static final long MOVE_POLL_NANOS = 20_000_000;
 
   private final Selection selection;
@@ -41,7 +43,7 @@ final class TableScan {
     long end = System.nanoTime() + CallOptions.nanos(deadline);
     do {
       TableScan scan = new TableScan(selection, stored);
-      table.select(selection, scan::add);
+      table.select(selection, scan);
       if (!scan.moving) {
         return SegmentMatches.of(scan.first, scan.count);
       }
@@ -50,23 +52,36 @@ final class TableScan {
     throw QueryLog.LOG.incomplete(selection.prefix(), Durations.format(deadline), null);
   }
 
-  private boolean add(IndexTable.Candidate candidate) {
-    Entity entity = RegistryKey.name(candidate.key()).startsWith(selection.prefix())
-        ? stored.read(selection, candidate.key(), candidate.entry(), Optional.of(candidate.state()))
+  @Override
+  public boolean stored(String key, ChildEntry entry, ChildEntry state, String orderKey) {
+    Entity entity = RegistryKey.name(key).startsWith(selection.prefix())
+        ? stored.read(selection, key, entry, Optional.of(state))
         : null;
-    moving = entity != null && candidate.entry().desired() instanceof DesiredState.Moved;
-    Position position = entity == null ? null : stored.locate(selection, entity);
+    moving = entity != null && entry.desired() instanceof DesiredState.Moved;
+    return entity == null
+        || (!moving && add(stored.locate(selection, entity), entity.values(), orderKey));
+  }
+
+  @Override
+  public boolean summarized(String id, IndexedValues values, String orderKey) {
+    return add(selection.locate(id, values), values, orderKey);
+  }
+
+  @Override
+  public long expiryClock() {
+    return stored.expiryClock();
+  }
+
+  /** Returns whether more are wanted. */
+  private boolean add(@Nullable Position position, IndexedValues values, String orderKey) {
     int limit = selection.window().limit();
-    if (entity != null
-        && position != null
-        && position.key().equals(candidate.orderKey())
-        && !position.equals(last)) {
+    if (position != null && position.key().equals(orderKey) && !position.equals(last)) {
       last = position;
       count++;
       if (limit > 0) {
-        first.add(selection.match(position, entity.values()));
+        first.add(selection.match(position, values));
       }
     }
-    return !moving && (limit == 0 || count < limit);
+    return limit == 0 || count < limit;
   }
 }

@@ -14,6 +14,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.history.SupervisionHistory;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +36,9 @@ public record StoredEntities(SegmentHost host) {
       throw QueryLog.LOG.unreadable(name, "a newer release has written it");
     }
     String bean = entry.storedSpec().map(StoredSpec::bean).orElse("");
-    Snapshot record =
-        state.map(saved -> saved.stateOf(entry.desired().startId())).orElse(Snapshot.NONE);
-    Snapshot own = LedgerSection.strip(record);
-    if (!selection.beans().contains(bean) || own.isNone() || Ledger.isTerminating(record)) {
+    Snapshot own =
+        state.map(saved -> visibleState(selection.beans(), entry, saved)).orElse(Snapshot.NONE);
+    if (own.isNone()) {
       return null;
     }
     IndexedValues values = selection
@@ -53,8 +53,22 @@ public record StoredEntities(SegmentHost host) {
     return new Entity(
         EntityType.idAfter(selection.prefix(), name),
         entry,
-        !PendingWork.of(record).isNone(),
+        !PendingWork.of(state.orElseThrow().stateOf(entry.desired().startId())).isNone(),
         values);
+  }
+
+  /** The state of an entity without its ledger; {@link Snapshot#NONE} if it is of another bean, is deleted, or has not committed a call. */
+  public static Snapshot visibleState(List<String> beans, ChildEntry entry, ChildEntry state) {
+    Snapshot record = state.stateOf(entry.desired().startId());
+    return entry.storedSpec().map(StoredSpec::bean).filter(beans::contains).isEmpty()
+            || Ledger.isTerminating(record)
+        ? Snapshot.NONE
+        : LedgerSection.strip(record);
+  }
+
+  /** The present time by which entities expire, in epoch milliseconds. */
+  public long expiryClock() {
+    return host.environment().expiryClock();
   }
 
   /** The position of an entity in a result; null if it has none, or has expired. */
@@ -77,7 +91,7 @@ public record StoredEntities(SegmentHost host) {
             .flatMap(host.environment()::bean)
             .filter(bean -> bean.crons().isEmpty())
             .flatMap(SupervisedBean::expiry)
-            .filter(limit -> host.environment().expiryClock() - usedUntil >= limit.toMillis())
+            .filter(limit -> expiryClock() - usedUntil >= limit.toMillis())
             .isPresent();
   }
 }

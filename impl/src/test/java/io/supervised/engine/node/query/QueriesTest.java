@@ -153,7 +153,7 @@ class QueriesTest {
   @Test
   void with_h2() throws SQLException {
     try (TestDatabase database = new TestDatabase()) {
-      checkIndexTable(database.source());
+      checkIndexTable(database.source(), () -> {});
     }
   }
 
@@ -162,7 +162,12 @@ class QueriesTest {
   @Tag("processes")
   void with_a_database_server(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
-      checkIndexTable(server.pool());
+      DataSource database = server.pool();
+      checkIndexTable(database, () -> {
+        if (kind == DatabaseServer.Kind.POSTGRESQL) {
+          QueryCluster.awaitSummaries(database);
+        }
+      });
     }
   }
 
@@ -176,9 +181,10 @@ class QueriesTest {
   }
 
   /** Halfway through, the rows become those of a release without queries. */
-  private void checkIndexTable(DataSource database) {
+  private void checkIndexTable(DataSource database, Runnable settling) {
     check(
         QueryCluster.strict("queries", database),
+        settling,
         () -> assertThatCode(() -> {
               try (Connection connection = database.getConnection();
                   Statement statement = connection.createStatement()) {
@@ -194,10 +200,10 @@ class QueriesTest {
   }
 
   private void check(QueryCluster cluster) {
-    check(cluster, () -> {});
+    check(cluster, () -> {}, () -> {});
   }
 
-  private void check(QueryCluster cluster, Runnable halfway) {
+  private void check(QueryCluster cluster, Runnable settling, Runnable halfway) {
     try (cluster) {
       ClusterSupervisor a = start(cluster, "a");
       ClusterSupervisor b = start(cluster, "b");
@@ -212,8 +218,11 @@ class QueriesTest {
       a.move(items.child(model.keySet().iterator().next()).name(), "b");
       QueryCluster.awaitPassivation(a);
       int before = activations.get();
+      settling.run();
       compareConditions(all);
       halfway.run();
+      compareOrders(List.of(items.query(), all));
+      settling.run();
       compareOrders(List.of(items.query(), all));
       assertThat(activations).hasValue(before);
 
@@ -296,6 +305,11 @@ class QueriesTest {
       Comparator<Values> order = byField.thenComparing(Values::id);
       assertThat(pages(onEachNode, query -> query.orderBy(field)))
           .containsExactlyElementsOf(model.values().stream().sorted(order).toList());
+      assertThat(pages(onEachNode, query -> query.in("number", 0, 1).orderBy(field)))
+          .containsExactlyElementsOf(model.values().stream()
+              .filter(each -> each.number() == 0 || each.number() == 1)
+              .sorted(order)
+              .toList());
       assertThat(pages(onEachNode, query -> query.lessThan("number", 2).orderByDescending(field)))
           .containsExactlyElementsOf(model.values().stream()
               .filter(each -> each.number() < 2)

@@ -22,6 +22,10 @@ import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +96,26 @@ final class QueryCluster implements AutoCloseable {
 
   static void awaitPassivation(ClusterSupervisor node) {
     await().atMost(TestTimeouts.SOON).until(() -> node.countChildren() == 0);
+  }
+
+  /** Waits until a node has looked at each passivated entity in PostgreSQL, and some have a summary. */
+  static void awaitSummaries(DataSource database) {
+    await()
+        .atMost(TestTimeouts.SOON)
+        .ignoreExceptionsInstanceOf(SQLException.class) // the columns may be missing
+        .until(() -> number(database, "SELECT COUNT(summary) FROM supervised_index") > 0
+            && number(
+                    database,
+                    "SELECT COUNT(*) FROM supervised_entry WHERE status = 1 AND type_hash IS NOT NULL AND summary_tag IS NULL")
+                == 0);
+  }
+
+  static long number(DataSource database, String query) throws SQLException {
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      return row.next() ? row.getLong(1) : 0;
+    }
   }
 
   /** Repeats a query while an index is being built. */

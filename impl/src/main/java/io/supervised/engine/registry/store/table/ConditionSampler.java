@@ -2,16 +2,16 @@ package io.supervised.engine.registry.store.table;
 
 import io.supervised.engine.registry.store.backend.LruMap;
 import io.supervised.engine.registry.store.table.IndexSql.Sql;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
  * Chooses the condition from which a query starts, by counting terms. Frequent values, such as a status, recur in many queries and are the most
- * expensive to count, so they are remembered briefly. An outdated choice affects only the speed of a query. Thread-safe.
+ * expensive to count, so they are remembered briefly. An outdated or mistaken choice affects only the speed of a query. Thread-safe.
  */
 final class ConditionSampler {
 
@@ -24,22 +24,17 @@ final class ConditionSampler {
 
   private final LongSupplier clock;
 
-  /** Counts the rows of some queries. */
-  interface Counter {
-    List<Long> count(List<Sql> queries) throws SQLException;
-  }
-
   /** The clock is monotonic, in nanoseconds. */
   ConditionSampler(LongSupplier clock) {
     this.clock = clock;
   }
 
-  /** The position of the smallest of the {@linkplain IndexSql#samples samples}; -1 if all are full. */
-  int mostSelective(List<Sql> samples, Counter counter) throws SQLException {
+  /** The position of the smallest of the {@linkplain IndexSql#samples samples}; -1 if all are full. The counter counts the rows of some queries. */
+  int mostSelective(List<Sql> samples, Function<List<Sql>, List<Long>> counter) {
     long now = clock.getAsLong();
     List<Sql> unknown =
         samples.stream().filter(sample -> !isFrequent(sample, now)).toList();
-    List<Long> counts = counter.count(unknown);
+    List<Long> counts = unknown.isEmpty() ? List.of() : counter.apply(unknown);
     int best = -1;
     long fewest = IndexSql.SELECTIVE;
     for (int at = 0; at < unknown.size(); at++) {
@@ -59,6 +54,6 @@ final class ConditionSampler {
   }
 
   private static String fingerprint(Sql sample) {
-    return EntryTable.sha256(sample.text() + Arrays.deepToString(sample.values().toArray()));
+    return sample.text() + Arrays.deepHashCode(sample.values().toArray());
   }
 }

@@ -38,11 +38,12 @@ final class IndexDefinitions {
 
   /** The id of a set of signatures; {@link StateTerms#NO_FIELDS} unless it is registered. */
   String idOf(Set<String> fields) {
-    return byId.entrySet().stream()
-        .filter(each -> each.getValue().equals(fields))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse(StateTerms.NO_FIELDS);
+    for (Map.Entry<String, Set<String>> each : byId.entrySet()) {
+      if (each.getValue().equals(fields)) {
+        return each.getKey();
+      }
+    }
+    return StateTerms.NO_FIELDS;
   }
 
   /** As {@link #idOf}, after adding the set if it is missing. The connection must be in auto-commit mode. */
@@ -70,9 +71,12 @@ final class IndexDefinitions {
 
   /** The ids of the sets that include some fields, in ascending order. */
   List<String> covering(Set<String> fields) {
-    return byId.entrySet().stream()
-        .filter(each -> each.getValue().containsAll(fields))
-        .map(Map.Entry::getKey)
-        .toList();
+    List<String> ids = new ArrayList<>();
+    byId.forEach((id, covered) -> {
+      if (covered.containsAll(fields)) {
+        ids.add(id);
+      }
+    });
+    return ids;
   }
 }

@@ -6,10 +6,14 @@ import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.store.table.SummaryFormat.Summary;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -21,10 +25,15 @@ public final class IndexedType {
   private static final int ID_BYTES = 6;
 
   final String prefix;
+  final IndexSchema schema;
+
+  /** As {@link RowIndex#typeHash}. */
+  final String hash;
 
   /** The signatures of {@link Selection#BY_ID} and of the fields. A release that would derive other keys from a state has another signature. */
   private final List<String> signatures = new ArrayList<>(List.of("id"));
 
+  private final Set<String> signatureSet;
   private final List<String> fieldIds;
   private final Reader reader;
 
@@ -34,11 +43,19 @@ public final class IndexedType {
     IndexedValues values(String name, Snapshot state);
 
     String id(String name);
+
+    /** The names that the type's bean has had. */
+    List<String> beans();
+
+    /** The state that queries see of an entity, without its ledger; {@link Snapshot#NONE} if they do not see the entity. */
+    Snapshot visibleState(ChildEntry entry, ChildEntry state);
   }
 
   /** {@code prefix} is the start of the entities' full names, up to and including the slash. */
   public IndexedType(String cluster, String prefix, IndexSchema schema, Reader reader) {
     this.prefix = prefix;
+    this.schema = schema;
+    this.hash = RowIndex.typeHash(prefix);
     this.reader = reader;
     for (IndexedField field : schema.fields()) {
       Map<String, String> renamed = new TreeMap<>(field.constants());
@@ -50,6 +67,7 @@ public final class IndexedType {
               .toString(),
           ID_BYTES));
     }
+    this.signatureSet = Set.copyOf(signatures);
     this.fieldIds = signatures.stream()
         .map(signature -> IndexKeys.hash(cluster + '\0' + prefix + signature, ID_BYTES))
         .toList();
@@ -60,29 +78,42 @@ public final class IndexedType {
   }
 
   Set<String> signatures() {
-    return Set.copyOf(signatures);
+    return signatureSet;
   }
 
   String term(int field, String key) {
     return fieldIds.get(field - Selection.BY_ID) + key;
   }
 
-  static String keyOf(String term) {
-    return term.substring(2 * ID_BYTES);
+  static String keyOf(byte[] term) {
+    return new String(term, 2 * ID_BYTES, term.length - 2 * ID_BYTES, StandardCharsets.ISO_8859_1);
+  }
+
+  /** Differs between releases that may read other values from an entity, or read them in another order. */
+  String describeValues() {
+    return signatures + " " + reader.beans();
   }
 
   /** As {@link Reader#values}. */
   Set<String> terms(String name, Snapshot state) {
+    return state.isNone() ? Set.of() : terms(reader.values(name, state));
+  }
+
+  Set<String> terms(IndexedValues values) {
     Set<String> terms = new HashSet<>();
-    if (!state.isNone()) {
-      IndexedValues values = reader.values(name, state);
-      for (int field = Selection.BY_ID; field < fieldIds.size() - 1; field++) {
-        for (String key : values.keys(field)) {
-          terms.add(term(field, key));
-        }
+    for (int field = Selection.BY_ID; field < fieldIds.size() - 1; field++) {
+      for (String key : values.keys(field)) {
+        terms.add(term(field, key));
       }
     }
     return terms;
+  }
+
+  /** As {@link Reader#values}; empty if queries do not see the entity. */
+  Optional<Summary> summary(String name, ChildEntry entry, ChildEntry state) {
+    return Optional.of(reader.visibleState(entry, state))
+        .filter(visible -> !visible.isNone())
+        .map(visible -> new Summary(reader.id(name), reader.values(name, visible)));
   }
 
   String idKey(String name) {

@@ -22,11 +22,27 @@ final class PostgreSqlPlans {
       + " CASE WHEN current_setting('plan_cache_mode', true) IS NOT NULL"
       + " THEN set_config('plan_cache_mode', 'force_generic_plan', true) END; ";
 
+  /** The estimates of a generic plan are high enough for the server to compile it, which takes milliseconds in each execution. */
+  private static final String BY_INDEXES =
+      "SELECT set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),"
+          + " set_config('jit', 'off', true), set_config('plan_cache_mode', 'force_generic_plan', true); ";
+
   private PostgreSqlPlans() {}
 
   static void query(Connection connection, String sql, List<?> values, RowAction action)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(SETTINGS + sql)) {
+    run(connection, SETTINGS + sql, values, action);
+  }
+
+  /** As {@link #query}, for a statement in which indexes supply each order. Needs PostgreSQL 12. */
+  static void queryByIndexes(Connection connection, String sql, List<?> values, RowAction action)
+      throws SQLException {
+    run(connection, BY_INDEXES + sql, values, action);
+  }
+
+  private static void run(Connection connection, String sql, List<?> values, RowAction action)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
       execute(statement, values);
       try (ResultSet rows = statement.getResultSet()) {
         while (rows.next()) {

@@ -3,7 +3,6 @@ package io.supervised.engine.registry.store.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.registry.store.table.IndexSql.Sql;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +20,7 @@ class ConditionSamplerTest {
   private final List<String> counted = new ArrayList<>();
 
   @Test
-  void only_a_frequent_value_is_not_counted_again() throws SQLException {
+  void only_a_frequent_value_is_not_counted_again() {
     assertThat(choose("open")).isEqualTo(-1);
     assertThat(choose("open", "today", "ada")).isEqualTo(2);
     assertThat(choose("ada", "open")).isZero();
@@ -30,7 +29,7 @@ class ConditionSamplerTest {
   }
 
   @Test
-  void a_value_that_has_become_rare_is_noticed() throws SQLException {
+  void a_value_that_has_become_rare_is_noticed() {
     assertThat(choose("open")).isEqualTo(-1);
 
     terms.put("open", 1L);
@@ -39,7 +38,7 @@ class ConditionSamplerTest {
     assertThat(choose("open")).isZero();
   }
 
-  private int choose(String... values) throws SQLException {
+  private int choose(String... values) {
     return sampler.mostSelective(
         Stream.of(values)
             .map(value -> Sql.of("term = ?", StateTerms.bytes(value)))

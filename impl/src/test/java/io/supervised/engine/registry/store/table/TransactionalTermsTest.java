@@ -50,6 +50,16 @@ class TransactionalTermsTest {
         public String id(String name) {
           return "1";
         }
+
+        @Override
+        public List<String> beans() {
+          return List.of("order");
+        }
+
+        @Override
+        public Snapshot visibleState(ChildEntry entry, ChildEntry state) {
+          return state.stateOf(entry.desired().startId());
+        }
       });
 
   private volatile Connection transaction;

@@ -1,0 +1,141 @@
+package io.supervised.engine.registry.store.table;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.base.jdbc.SummarySchema;
+import io.supervised.engine.codec.ShortValues;
+import io.supervised.engine.codec.index.IndexKeys;
+import io.supervised.engine.codec.index.IndexedField;
+import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.registry.Expiry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes the summary of a passivated entity: all that a query would otherwise read from the rows of its entry and its state. A summary has the
+ * tag, the time at which the entity may expire, a hash of each term, the id and the values. Immutable.
+ *
+ * @param tag stands for everything that a summary depends on, so that no node uses one that it would have derived differently
+ */
+record SummaryFormat(IndexedType type, long tag) {
+
+  private static final int VERSION = 1;
+  private static final int HEADER = 2 * Long.BYTES;
+
+  /** Keeps the longest row of the index below PostgreSQL's limit of 2,704 bytes. */
+  private static final int MAX_BYTES = 640;
+
+  /** The content of a summary. */
+  record Summary(String id, IndexedValues values) {}
+
+  /** {@code installation} is that of {@link SummarySchema}. */
+  static SummaryFormat of(IndexedType type, String installation) {
+    String inputs = VERSION + " " + installation + " " + type.describeValues();
+    return new SummaryFormat(type, Long.parseUnsignedLong(IndexKeys.hash(inputs, Long.BYTES), 16));
+  }
+
+  /** The bytes with which each summary of this format begins. */
+  byte[] start() {
+    return ByteBuffer.allocate(Long.BYTES).putLong(tag).array();
+  }
+
+  /** Whether a summary has the tag, and its entity cannot have expired at a time in epoch milliseconds. */
+  boolean isValidAt(byte[] summary, long millis) {
+    ByteBuffer header = ByteBuffer.wrap(summary);
+    return header.getLong() == tag && header.getLong() > millis;
+  }
+
+  /** The summaries from this one up to {@link #end} are those that are {@linkplain #isValidAt valid}. */
+  byte[] firstValidAt(long millis) {
+    return header(millis + 1);
+  }
+
+  byte[] end() {
+    return header(-1);
+  }
+
+  private byte[] header(long expiry) {
+    return ByteBuffer.allocate(HEADER).putLong(tag).putLong(expiry).array();
+  }
+
+  /** Bytes that occur in the summary of each entity with a term, and in few others. */
+  static byte[] hash(String term) {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(term.hashCode()).array();
+  }
+
+  /** Empty if the values are too large, or would not be read back exactly. */
+  Optional<byte[]> encode(Summary summary, @Nullable Expiry expiry) {
+    Set<String> terms = type.terms(summary.values());
+    int offset = HEADER + 1 + terms.size() * Integer.BYTES;
+    if (offset >= MAX_BYTES) {
+      return Optional.empty();
+    }
+    try {
+      byte[] values = ShortValues.encode(flatten(summary), MAX_BYTES - offset);
+      byte[] bytes = new byte[offset + values.length];
+      ByteBuffer out = ByteBuffer.wrap(bytes)
+          .put(header(expiry == null ? Long.MAX_VALUE : Math.max(0, expiry.due())))
+          .put((byte) terms.size());
+      terms.stream().sorted().forEach(term -> out.put(hash(term)));
+      out.put(values);
+      IndexedValues read = decode(bytes).values();
+      return IntStream.range(0, type.schema.fields().size())
+              .allMatch(at -> Objects.equals(read.value(at), summary.values().value(at)))
+          ? Optional.of(bytes)
+          : Optional.empty();
+    } catch (IOException tooLarge) {
+      return Optional.empty();
+    }
+  }
+
+  /** A collection becomes its size and its elements. */
+  private List<@Nullable Object> flatten(Summary summary) {
+    List<@Nullable Object> flat = new ArrayList<>(List.of(summary.id()));
+    for (int at = 0; at < type.schema.fields().size(); at++) {
+      Object value = summary.values().value(at);
+      if (value instanceof List<?> elements) {
+        flat.add(elements.size());
+        flat.addAll(elements);
+      } else {
+        flat.add(value);
+      }
+    }
+    flat.replaceAll(
+        value -> value == null || ShortValues.supports(value) ? value : value.toString());
+    return flat;
+  }
+
+  Summary decode(byte[] bytes) throws IOException {
+    Iterator<@Nullable Object> flat = ShortValues.decode(
+            bytes, HEADER + 1 + Byte.toUnsignedInt(bytes[HEADER]) * Integer.BYTES)
+        .iterator();
+    return new Summary(
+        (String) requireNonNull(flat.next()),
+        new IndexedValues(type.schema, at -> next(type.schema.fields().get(at), flat)));
+  }
+
+  private static @Nullable Object next(IndexedField field, Iterator<@Nullable Object> flat) {
+    Object first = flat.next();
+    if (first == null || !field.collection()) {
+      return element(field, first);
+    }
+    List<@Nullable Object> elements = new ArrayList<>();
+    while (elements.size() < (Integer) first) {
+      elements.add(element(field, flat.next()));
+    }
+    return elements;
+  }
+
+  /** The name of an enum constant may be unknown to this release. */
+  private static @Nullable Object element(IndexedField field, @Nullable Object stored) {
+    return stored instanceof String text && !field.isEnum() ? field.parse(text) : stored;
+  }
+}

@@ -1,0 +1,226 @@
+package io.supervised.engine.node.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.Entities;
+import io.supervised.Indexed;
+import io.supervised.Keep;
+import io.supervised.SupervisedEntity;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.EntryIndexes;
+import io.supervised.engine.base.jdbc.SummarySchema;
+import io.supervised.engine.base.jdbc.Tables;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.testing.TestTimeouts;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The summaries of passivated entities in PostgreSQL never outlive what they stand for, whoever writes the table. */
+@Tag("nodes")
+@Tag("processes")
+@Tag("proves:queries")
+class SummariesTest {
+  /** More than a query would look up one by one, so that it reads the terms in order. */
+  private static final int MANY = 1_100;
+
+  private DatabaseServer server;
+  private DataSource database;
+
+  @SupervisedEntity(name = "item")
+  static class Unindexed {
+    @Keep
+    int size;
+
+    @Keep
+    String colour = "red";
+
+    void paint(String next) {
+      colour = next;
+    }
+  }
+
+  @SupervisedEntity(name = "item")
+  static class BySize {
+    @Keep
+    @Indexed
+    int size;
+
+    @Keep
+    String colour = "red";
+
+    void resize(int next) {
+      size = next;
+    }
+  }
+
+  @SupervisedEntity(name = "item")
+  static class Item {
+    @Keep
+    @Indexed
+    String colour = "red";
+
+    @Keep
+    @Indexed
+    int size;
+
+    @Keep
+    @Indexed
+    BigDecimal price = new BigDecimal("1.5");
+
+    void resize(int next) {
+      size = next;
+    }
+
+    void paint(String next) {
+      colour = next;
+    }
+
+    void reprice(BigDecimal next) {
+      price = next;
+    }
+  }
+
+  record Row(String id, int size, BigDecimal price) {}
+
+  private interface Use<T> {
+    void of(ClusterSupervisor node, Entities<T> items) throws SQLException;
+  }
+
+  @BeforeEach
+  void start() throws IOException {
+    server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    database = server.pool();
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private <T> void release(Class<T> type, Supplier<T> instances, Use<T> use) throws SQLException {
+    try (QueryCluster cluster = QueryCluster.strict("summaries", database)) {
+      ClusterSupervisor node = cluster.start("a", type, self -> instances.get());
+      QueryCluster.awaitArchive(node);
+      use.of(node, node.entities(type));
+    }
+  }
+
+  private void settle(ClusterSupervisor node) {
+    QueryCluster.awaitPassivation(node);
+    QueryCluster.awaitSummaries(database);
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Connection connection = server.source().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static List<String> first(Entities<Item> items, String colour) {
+    return items
+        .query()
+        .equalTo("colour", colour)
+        .orderBy("size")
+        .page(Row.class, null, 3)
+        .rows()
+        .stream()
+        .map(Row::id)
+        .toList();
+  }
+
+  @Test
+  void a_page_follows_each_change_and_reads_no_row_of_a_summarized_entity() throws SQLException {
+    release(Item.class, Item::new, (node, items) -> {
+      IntStream.range(0, MANY)
+          .mapToObj(id -> items
+              .child(id)
+              .callAsync(item -> {
+                item.resize(id);
+                return null;
+              })
+              .toCompletableFuture())
+          .toList()
+          .forEach(CompletableFuture::join);
+      settle(node);
+      assertThat(first(items, "red")).containsExactly("0", "1", "2");
+
+      items.delete(0);
+      items.get(1).paint("blue");
+      items.get(2).reprice(new BigDecimal("1.50")); // which has the same term
+      assertThat(first(items, "red")).containsExactly("2", "3", "4");
+      assertThat(first(items, "blue")).containsExactly("1");
+      assertThat(items.query().orderBy("size").page(Row.class, null, 3).rows())
+          .extracting(row -> row.price().toString())
+          .containsExactly("1.5", "1.50", "1.5");
+
+      items.get(1).paint("red");
+      assertThat(first(items, "red")).containsExactly("1", "2", "3");
+
+      settle(node);
+      execute(
+          "SET session_replication_role = replica;" // bypasses the trigger
+              + " UPDATE supervised_entry SET content = '' WHERE status = 2");
+      assertThat(first(items, "red")).containsExactly("1", "2", "3");
+      assertThat(items.query().equalTo("colour", "red").count()).isEqualTo(MANY - 1);
+    });
+  }
+
+  @Test
+  void other_releases_and_an_operator_cause_no_wrong_result() throws SQLException {
+    release(BySize.class, BySize::new, (node, items) -> {
+      IntStream.range(0, 8).forEach(id -> items.get(id).resize(id));
+      settle(node);
+    });
+    release(Unindexed.class, Unindexed::new, (node, items) -> {
+      items.delete(0);
+      items.get(1).paint("blue");
+    });
+    release(Item.class, Item::new, (node, items) -> {
+      assertThat(first(items, "red")).containsExactly("2", "3", "4");
+      settle(node);
+      assertThat(first(items, "blue")).containsExactly("1");
+
+      String tags = "SELECT MIN(summary_tag) FROM supervised_entry WHERE status = 1";
+      long before = QueryCluster.number(database, tags);
+      execute("ALTER TABLE supervised_entry DISABLE TRIGGER supervised_drop_summary");
+      items.delete(2);
+      await().atMost(TestTimeouts.SOON).until(() -> QueryCluster.number(database, tags) != before);
+      assertThat(first(items, "red")).containsExactly("3", "4", "5");
+    });
+
+    execute("DROP TABLE supervised_index");
+    release(
+        Unindexed.class,
+        Unindexed::new,
+        (node, items) -> assertThat(items.delete(3)).isTrue());
+    release(Item.class, Item::new, (node, items) -> {
+      settle(node);
+      assertThat(first(items, "red")).containsExactly("4", "5", "6");
+    });
+  }
+
+  @Test
+  void the_printed_script_adds_all_that_summaries_need() throws SQLException {
+    execute(Tables.ENTRY.create(Dialect.POSTGRESQL));
+    execute(EntryIndexes.scriptForQueries(Dialect.POSTGRESQL, true).replace("CONCURRENTLY ", ""));
+
+    try (Connection connection = database.getConnection()) {
+      assertThat(SummarySchema.installation(connection)).isPresent();
+    }
+  }
+}
