@@ -36,8 +36,8 @@ public final class Comparison {
           Product.JDBC),
       new ManyLives(
           new Workload(Workload.Work.PURGED_LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS)),
-      new Pages("stored-page", 1_000_000, DATABASE, Product.JDBC),
-      new Pages("scanned-page", 100_000, "", Product.HAZELCAST),
+      new StoredPages(DATABASE),
+      new ScannedPages(),
       new IndexedCalls("no-index", new Workload(Workload.Work.TICKET, true, DATABASE)),
       new IndexedCalls(
           "unchanged-index", new Workload(Workload.Work.INDEXED_TICKET, true, DATABASE)),

@@ -18,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A node in a process of its own. It does what its standard input says, and answers each line with one; it ends with the input. */
@@ -88,7 +90,12 @@ final class NodeMain {
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
       case "pages" -> pages(Integer.parseInt(question[1]));
-      case "each" -> medianOfOneCallEach(counters(question[1]));
+      case "each" -> medianOfEach(counters(question[1]).stream(), this::addNow);
+      case "each-page" ->
+        medianOfEach(
+            IntStream.generate(() -> Integer.parseInt(question[1]))
+                .limit(Integer.parseInt(question[2])),
+            this::page);
       case "recovery" -> Recovery.millis(contender, counters(question[1]));
       case "throughput-of-ticks" -> requireNonNull(ticks).throughput();
       case "latency-of-ticks" -> requireNonNull(ticks).latency();
@@ -138,22 +145,28 @@ final class NodeMain {
 
   private String pages(int tickets) throws InterruptedException {
     Latency seen = Latency.measure(1, number -> {
-      try {
-        return contender.page(Ticket.bound(tickets)) == Ticket.PAGE
-            ? CompletableFuture.completedStage(number)
-            : CompletableFuture.failedStage(new IllegalStateException("the page is not full"));
-      } catch (Exception failed) {
-        throw new CompletionException(failed);
-      }
+      page(tickets);
+      return CompletableFuture.completedStage(number);
     });
     return seen.p50() + " " + seen.p99();
   }
 
-  private double medianOfOneCallEach(BitSet counters) {
-    long[] nanos = counters.stream()
-        .mapToLong(counter -> {
+  private void page(int tickets) {
+    try {
+      if (contender.page(Ticket.bound(tickets)) != Ticket.PAGE) {
+        throw new IllegalStateException("the page is not full");
+      }
+    } catch (Exception failed) {
+      throw new CompletionException(failed);
+    }
+  }
+
+  /** In microseconds. */
+  private static double medianOfEach(IntStream arguments, IntConsumer operation) {
+    long[] nanos = arguments
+        .mapToLong(argument -> {
           long begun = System.nanoTime();
-          addNow(counter);
+          operation.accept(argument);
           return System.nanoTime() - begun;
         })
         .sorted()

@@ -5,6 +5,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,6 +18,12 @@ import java.util.concurrent.Future;
  * written for ticket 0, and replaces the id and the values in their bytes. The copies keep the segment of the original, which no query reads.
  */
 record TicketTables(String url) {
+  private static final Duration SUMMARIES_LIMIT = Duration.ofMinutes(15);
+
+  private static final String PASSIVATED =
+      "FROM supervised_entry WHERE cluster_name = 'comparison' AND status = 1"
+          + " AND type_hash = left(encode(sha256('ticket/'), 'hex'), 16)";
+
   private static final String TICKETS = """
       SELECT 't' || lpad(n::text, 7, '0') AS name, (ARRAY['OPEN', 'PAID', 'SENT', 'DONE', 'VOID'])[n %% 5 + 1] AS status,
         'c' || lpad((n %% %d)::text, 7, '0') AS customer, %d::bigint + n AS placed
@@ -73,13 +80,35 @@ record TicketTables(String url) {
         "VACUUM ANALYZE ticket"));
   }
 
+  boolean havePlain() throws SQLException {
+    return finds("SELECT 1 WHERE to_regclass('ticket') IS NOT NULL");
+  }
+
   /** Whether the tables are complete, and the first ticket is passivated. */
   boolean haveOriginal() throws SQLException {
+    return finds("SELECT 1 FROM supervised_entry WHERE status = 1 AND EXISTS"
+        + " (SELECT 1 FROM pg_trigger WHERE tgrelid = 'supervised_entry'::regclass)");
+  }
+
+  /** Waits until a running node has written the summary of each copy, and does what autovacuum would do next. */
+  void awaitSummaries() throws Exception {
+    long begun = System.nanoTime();
+    Waiting.until(
+        "the summaries of all tickets",
+        SUMMARIES_LIMIT,
+        Duration.ofSeconds(2),
+        () -> finds(
+            "SELECT 1 WHERE (SELECT MIN(summary_tag) = MAX(summary_tag) %1$s) AND NOT EXISTS (SELECT 1 %1$s AND summary_tag IS NULL)"
+                .formatted(PASSIVATED)));
+    System.err.printf(
+        "The summaries took %d s%n", Duration.ofNanos(System.nanoTime() - begun).toSeconds());
+    execute(List.of("VACUUM ANALYZE supervised_entry, supervised_index"));
+  }
+
+  private boolean finds(String query) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();
-        ResultSet found = statement.executeQuery(
-            "SELECT 1 FROM supervised_entry WHERE status = 1 AND EXISTS"
-                + " (SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('supervised_entry_states') AND indisvalid)")) {
+        ResultSet found = statement.executeQuery(query)) {
       return found.next();
     }
   }

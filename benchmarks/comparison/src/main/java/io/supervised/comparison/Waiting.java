@@ -1,5 +1,6 @@
 package io.supervised.comparison;
 
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -9,28 +10,33 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for what comes to be in a while. */
 final class Waiting {
 
-  private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(2);
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final Duration LONGEST = Duration.ofMinutes(2);
+  private static final Duration PAUSE = Duration.ofMillis(2);
 
   private Waiting() {}
 
   static void until(String what, Callable<Boolean> condition) throws Exception {
+    until(what, LONGEST, PAUSE, condition);
+  }
+
+  static void until(String what, Duration limit, Duration pause, Callable<Boolean> condition)
+      throws Exception {
     long begun = System.nanoTime();
     while (!condition.call()) {
-      if (System.nanoTime() - begun > LONGEST_NANOS) {
-        throw inVain(what);
+      if (System.nanoTime() - begun > limit.toNanos()) {
+        throw inVain(what, limit);
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(pause.toNanos());
     }
   }
 
   static void forPermits(String what, Semaphore permits, int count) throws Exception {
-    if (!permits.tryAcquire(count, LONGEST_NANOS, TimeUnit.NANOSECONDS)) {
-      throw inVain(what);
+    if (!permits.tryAcquire(count, LONGEST.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw inVain(what, LONGEST);
     }
   }
 
-  private static TimeoutException inVain(String what) {
-    return new TimeoutException("waited two minutes for: " + what);
+  private static TimeoutException inVain(String what, Duration limit) {
+    return new TimeoutException("waited " + limit.toMinutes() + " minutes for: " + what);
   }
 }
