@@ -38,11 +38,7 @@ public final class Comparison {
           new Workload(Workload.Work.PURGED_LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS)),
       new StoredPages(DATABASE),
       new ScannedPages(),
-      new IndexedCalls("no-index", new Workload(Workload.Work.TICKET, true, DATABASE)),
-      new IndexedCalls(
-          "unchanged-index", new Workload(Workload.Work.INDEXED_TICKET, true, DATABASE)),
-      new IndexedCalls(
-          "changed-index", new Workload(Workload.Work.CHANGING_TICKET, true, DATABASE)),
+      new IndexedCalls(DATABASE),
       new Events(),
       new WakeUps(),
       new Starts(),

@@ -9,12 +9,15 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -90,6 +93,7 @@ final class NodeMain {
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
       case "pages" -> pages(Integer.parseInt(question[1]));
+      case "rate" -> rateOfOneCallEach(counters(question[1]));
       case "each" -> medianOfEach(counters(question[1]).stream(), this::addNow);
       case "each-page" ->
         medianOfEach(
@@ -159,6 +163,22 @@ final class NodeMain {
     } catch (Exception failed) {
       throw new CompletionException(failed);
     }
+  }
+
+  /** In calls per second, with the usual number in flight. */
+  private double rateOfOneCallEach(BitSet counters) throws InterruptedException {
+    Semaphore room = new Semaphore(Workload.IN_FLIGHT);
+    List<CompletableFuture<Long>> calls = new ArrayList<>();
+    long begun = System.nanoTime();
+    for (int counter : counters.stream().toArray()) {
+      room.acquire();
+      calls.add(contender
+          .add(counter, 1)
+          .whenComplete((value, failure) -> room.release())
+          .toCompletableFuture());
+    }
+    calls.forEach(CompletableFuture::join);
+    return calls.size() * 1e9 / (double) (System.nanoTime() - begun);
   }
 
   /** In microseconds. */

@@ -1,5 +1,6 @@
 package io.supervised.comparison;
 
+import io.supervised.Child;
 import io.supervised.Entities;
 import io.supervised.Indexed;
 import io.supervised.Keep;
@@ -17,12 +18,11 @@ final class SupervisedTickets implements Contender {
   private static final Workload.Work WORK = Workload.ofThisNode().work();
   private static final int BATCH = 256;
 
-  private final Class<? extends Base> bean =
-      WORK == Workload.Work.TICKET ? PlainTicket.class : IndexedTicket.class;
-  private final SeContainer container =
-      SupervisedContender.container(bean, SupervisedContender.Database.class);
+  private final SeContainer container = SupervisedContender.container(
+      IndexedTicket.class, PlainTicket.class, SupervisedContender.Database.class);
   private final Supervisor supervisor = container.select(Supervisor.class).get();
-  private final Entities<? extends Base> tickets = supervisor.entities(bean);
+  private final Entities<IndexedTicket> tickets = supervisor.entities(IndexedTicket.class);
+  private final Entities<PlainTicket> plainTickets = supervisor.entities(PlainTicket.class);
 
   /** A row of a page. */
   public record Found(String id, String customer, Instant placed) {}
@@ -48,7 +48,7 @@ final class SupervisedTickets implements Contender {
     }
   }
 
-  @SupervisedEntity(name = "ticket")
+  @SupervisedEntity(name = "plain")
   public static class PlainTicket extends Base {
     @Keep
     Ticket.Status status = Ticket.Status.OPEN;
@@ -88,12 +88,9 @@ final class SupervisedTickets implements Contender {
       this.placed = placed;
     }
 
-    @Override
-    public long visit() {
-      if (WORK == Workload.Work.CHANGING_TICKET) {
-        placed = placed.plusSeconds(1);
-      }
-      return super.visit();
+    public long postpone() {
+      placed = placed.plusSeconds(1);
+      return visit();
     }
   }
 
@@ -107,10 +104,8 @@ final class SupervisedTickets implements Contender {
   public void create(int from, int to) {
     for (int first = from; first < to; first += BATCH) {
       IntStream.range(first, Math.min(first + BATCH, to))
-          .mapToObj(number -> tickets
-              .child(Ticket.id(number))
-              .callAsync(ticket -> ticket.open(number))
-              .toCompletableFuture())
+          .mapToObj(number ->
+              child(number).callAsync(ticket -> ticket.open(number)).toCompletableFuture())
           .toList()
           .forEach(CompletableFuture::join);
     }
@@ -118,7 +113,15 @@ final class SupervisedTickets implements Contender {
 
   @Override
   public CompletionStage<Long> add(int counter, int amount) {
-    return tickets.child(Ticket.id(counter)).callAsync(Base::visit);
+    return IndexedCalls.Kind.of(counter) == IndexedCalls.Kind.CHANGED_INDEX
+        ? tickets.child(Ticket.id(counter)).callAsync(IndexedTicket::postpone)
+        : child(counter).callAsync(Base::visit);
+  }
+
+  private Child<? extends Base> child(int number) {
+    boolean plain = WORK == Workload.Work.MIXED_TICKET
+        && IndexedCalls.Kind.of(number) == IndexedCalls.Kind.NO_INDEX;
+    return plain ? plainTickets.child(Ticket.id(number)) : tickets.child(Ticket.id(number));
   }
 
   @Override

@@ -37,12 +37,10 @@ record Workload(Work work, boolean durable, String database, Setup setup) {
     /** The same with tombstones that expire within seconds. */
     PURGED_LIFE,
     BLOCKING,
-    /** An entity without indexes. */
-    TICKET,
-    /** The same with three indexed fields, which a call leaves unchanged. */
+    /** An entity with three indexed fields. */
     INDEXED_TICKET,
-    /** A call changes one of these fields. */
-    CHANGING_TICKET,
+    /** Tickets of each {@link IndexedCalls.Kind}. */
+    MIXED_TICKET,
     /** An indexed ticket that is passivated after a second. */
     IDLE_TICKET;
 
