@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the record of a query's rows, and creates its instances. */
 final class RowType<R> {
-  /** The JDK creates them anew for each caller. */
+  /** The JDK creates them again for each caller. */
   private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
     @Override
     protected List<RecordComponent> computeValue(Class<?> type) {

@@ -27,7 +27,7 @@ final class IndexSql {
       "r.entry_id, (SELECT content FROM supervised_entry WHERE id = r.entry_id) AS entry_content,"
           + " r.state_id, (SELECT content FROM supervised_entry WHERE id = r.state_id) AS state_content";
 
-  /** The index of the summaries lacks the ids of the rows, which would triple its size. The offset keeps the planner from joining first. */
+  /** The index of the summaries lacks the ids of the rows, which would double its size. The offset keeps the planner from joining first. */
   private static final String ROWS_UNLESS_SUMMARIZED =
       " LEFT JOIN LATERAL (SELECT " + ROWS + " FROM supervised_index r"
           + " WHERE c.summary IS NULL AND r.term = c.term AND r.entity_id = c.entity_id OFFSET 0) r ON TRUE";
