@@ -75,9 +75,14 @@ public record EpochRecord(
     return members().stream().filter(member -> member.name().equals(name)).findFirst();
   }
 
-  /** Whether a former member was evicted for its silence, and has not returned as a new incarnation. */
-  public boolean hasFenced(Member previous) {
-    return ghosts.containsKey(previous.id())
+  /**
+   * Whether a former member was evicted as dead or silent, and has not returned as a new incarnation. The result does not depend on what this node
+   * has observed, because the record can arrive before a node's own connection attempt fails.
+   *
+   * @param wasLeaving whether the member had announced a graceful shutdown
+   */
+  public boolean hasEvicted(Member previous, boolean wasLeaving) {
+    return (!wasLeaving || ghosts.containsKey(previous.id()))
         && members().stream().noneMatch(member -> member.data().equals(previous.data()));
   }
 

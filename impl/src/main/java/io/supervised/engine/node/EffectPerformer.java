@@ -138,7 +138,7 @@ final class EffectPerformer implements Consumer<Effect> {
       DepartureKind departure = connections.departures().classify(member);
       EpochRecord epoch = loop.state().epoch();
       // The grid's own detection misses a death if another process takes the ports at once.
-      if (departure == DepartureKind.DIED || (epoch != null && epoch.hasFenced(member))) {
+      if (epoch != null && epoch.hasEvicted(member, departure == DepartureKind.LEFT)) {
         connections.cluster().evict(member);
       }
       monitor.membership.gone(member, departure);
