@@ -176,10 +176,15 @@ public final class DatabaseServer implements AutoCloseable {
 
   /** Stops the server without waiting for its clients; after a crash it has to recover from its log. */
   public void stop(boolean crash) throws InterruptedException {
+    beginStop(crash);
+    process.waitFor();
+  }
+
+  /** After SIGTERM, PostgreSQL would wait for the connections of pools. */
+  private void beginStop(boolean crash) {
     String crashing = kind == Kind.POSTGRESQL ? "-QUIT" : "-KILL";
     String graceful = kind == Kind.POSTGRESQL ? "-INT" : "-TERM";
     run(folder, words("kill", crash ? crashing : graceful, process.pid()));
-    process.waitFor();
   }
 
   /** Returns once the server accepts connections. */
@@ -212,7 +217,9 @@ public final class DatabaseServer implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroy();
+    if (process.isAlive()) {
+      beginStop(false);
+    }
     try {
       if (!process.waitFor(30, TimeUnit.SECONDS)) {
         process.destroyForcibly();
