@@ -7,11 +7,14 @@ import io.supervised.engine.child.state.IndexedFields;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.core.State;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.store.table.IndexedType;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.hosting.StoredEntities;
+import io.supervised.engine.segment.placement.BeanLabels;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -48,6 +51,16 @@ public final class IndexedTypes {
           new Reader(prefix, BeanNames.all(bean), fields, parts.stateCodec)));
     });
     return types;
+  }
+
+  /** Whether this node builds the index of a type. It is the oldest member that can read the states, which the leader may not be. */
+  static boolean isResponsible(State state, IndexedType type) {
+    return state.members().stream().allMatch(StoreKindCheck::usesDatabase)
+        && state.members().stream()
+            .filter(member -> !Collections.disjoint(BeanLabels.beansOf(member), type.beans()))
+            .findFirst()
+            .filter(oldest -> oldest.id().equals(state.self().id()))
+            .isPresent();
   }
 
   private record Reader(String prefix, List<String> beans, IndexedFields fields, Codec codec)

@@ -105,7 +105,8 @@ final class RegistryStartup {
 
   private void restore(Store store) throws InterruptedException {
     Cluster cluster = parts.connections.cluster();
-    store.indexValuesOf(IndexedTypes.of(parts));
+    store.indexValuesOf(
+        IndexedTypes.of(parts), type -> IndexedTypes.isResponsible(parts.loop.state(), type));
     progress.begin("loading its store, and has read %d entries", store::progress);
     Restored restored = new StoreRecovery(
             store,

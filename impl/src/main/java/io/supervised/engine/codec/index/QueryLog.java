@@ -114,4 +114,11 @@ public interface QueryLog extends BasicLogger {
       value =
           "Cannot add summaries to table supervised_index: %s. Queries of passivated entities are slower without them. Run the statements that 'supervised schema postgresql --queries' prints")
   void summariesNotInstalled(String reason);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7717,
+      value =
+          "Cannot write the summaries of the entities '%s': %s. Their queries are slower until a retry succeeds. Check the grants on the tables supervised_entry and supervised_index")
+  void summariesNotWritten(String prefix, String reason);
 }

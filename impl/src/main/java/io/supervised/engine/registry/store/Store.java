@@ -68,6 +68,7 @@ public final class Store {
   private volatile StoreLocation.@Nullable Opened opened;
   private volatile Optional<EntryArchive> archive = Optional.empty();
   private volatile List<IndexedType> indexedTypes = List.of();
+  private volatile Predicate<IndexedType> buildsIndex = type -> false;
   private volatile Optional<IndexTable> index = Optional.empty();
   private final AtomicLong progress = new AtomicLong();
   private volatile @Nullable StoreWriter writer;
@@ -188,8 +189,13 @@ public final class Store {
     return archive;
   }
 
-  /** Makes a store with an {@link #archive} index the states of some types. To be called before {@link #open}. */
-  public void indexValuesOf(List<IndexedType> types) {
+  /**
+   * Makes a store with an {@link #archive} index the states of some types. To be called before {@link #open}.
+   *
+   * @param responsible whether this node is the one that indexes the existing states of a type at present
+   */
+  public void indexValuesOf(List<IndexedType> types, Predicate<IndexedType> responsible) {
+    buildsIndex = responsible;
     indexedTypes = types;
   }
 
@@ -209,7 +215,7 @@ public final class Store {
         .filter(table -> policy.refuses())
         .ifPresent(table -> requireNonNull(writer, "not started").everyTick(() -> {
           table.migrateIfDue(responsible);
-          index.ifPresent(values -> values.buildIfDue(responsible));
+          index.ifPresent(values -> values.buildIfDue(buildsIndex));
         }));
   }
 

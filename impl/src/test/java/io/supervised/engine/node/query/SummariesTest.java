@@ -8,11 +8,14 @@ import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.base.jdbc.SummarySchema;
 import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -92,6 +95,12 @@ class SummariesTest {
     void reprice(BigDecimal next) {
       price = next;
     }
+  }
+
+  @SupervisedEntity(name = "other")
+  static class Other {
+    @Keep
+    int uses;
   }
 
   record Row(String id, int size, BigDecimal price) {}
@@ -212,6 +221,69 @@ class SummariesTest {
       settle(node);
       assertThat(first(items, "red")).containsExactly("4", "5", "6");
     });
+  }
+
+  @Test
+  void a_node_with_the_bean_writes_them_and_another_takes_over_after_its_crash() {
+    try (QueryCluster cluster = QueryCluster.strict("summaries", database)) {
+      ClusterSupervisor leader = cluster.start("a", Other.class, self -> new Other());
+      ClusterSupervisor writer = cluster.start("b", Item.class, self -> new Item());
+      ClusterSupervisor heir = cluster.start("c", Item.class, self -> new Item());
+      await()
+          .atMost(TestTimeouts.SOON)
+          .until(() -> TestNodes.areBalanced(List.of(leader, writer, heir)));
+      QueryCluster.awaitArchive(heir);
+      Entities<Item> items = heir.entities(Item.class);
+      IntStream.range(0, 32).forEach(id -> items.get(id).resize(id));
+      settle(heir);
+
+      FaultInjection.crash(writer);
+      await().atMost(TestTimeouts.SOON).until(() -> heir.nodes().size() == 2);
+      IntStream.range(0, 32).forEach(id -> items.get(id).resize(-id));
+      settle(heir);
+
+      assertThat(first(items, "red")).containsExactly("31", "30", "29");
+    }
+  }
+
+  @Test
+  void a_damaged_row_leaves_only_its_own_entity_without_a_summary() throws SQLException {
+    release(Item.class, Item::new, (node, items) -> {
+      IntStream.range(0, 8).forEach(id -> items.get(id).resize(id));
+      settle(node);
+
+      execute("""
+          UPDATE supervised_entry SET content = '' WHERE id = (SELECT MIN(id) FROM supervised_entry WHERE status = 1);
+          UPDATE supervised_entry SET content = '' WHERE id = (SELECT MIN(summary_peer) FROM supervised_entry WHERE status = 1);
+          UPDATE supervised_entry SET content = content WHERE status = 1""");
+      QueryCluster.awaitSummaries(database);
+
+      assertThat(QueryCluster.number(
+              database,
+              "SELECT COUNT(DISTINCT state_id) FROM supervised_index WHERE summary IS NOT NULL"))
+          .isEqualTo(6);
+    });
+  }
+
+  @Test
+  void a_database_that_rejects_summaries_causes_a_warning() throws SQLException {
+    LogCapture log = new LogCapture();
+    try {
+      release(Item.class, Item::new, (node, items) -> {
+        items.get(0).resize(0);
+        settle(node);
+        execute(
+            "ALTER TABLE supervised_index ADD CONSTRAINT rejected CHECK (summary IS NULL) NOT VALID");
+
+        items.get(1).resize(1);
+
+        await().atMost(TestTimeouts.SOON).until(() -> !log.with("SUPV07717").isEmpty());
+        assertThat(log.with("SUPV07717")).singleElement().asString().contains("item/", "rejected");
+        assertThat(first(items, "red")).containsExactly("0", "1");
+      });
+    } finally {
+      log.close();
+    }
   }
 
   @Test

@@ -21,14 +21,15 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -237,32 +238,36 @@ public final class IndexTable {
         type.prefix, total - counts.stream().skip(1).mapToLong(Long::longValue).sum(), total);
   }
 
-  /** Indexes existing states for a while, if this node is responsible or one of its queries has failed for them. Blocks. */
-  public void buildIfDue(BooleanSupplier responsible) {
+  /** Indexes existing states for a while, of the types for which this node is responsible, or of all if a query has failed for them. Blocks. */
+  public void buildIfDue(Predicate<IndexedType> responsible) {
     if (!archive.isIndexed() || System.nanoTime() - nextCheck < 0) {
       return;
     }
     nextCheck = System.nanoTime() + CHECK_INTERVAL.toNanos();
     try {
       run(REPAIR_LIMIT, this::prepare); // the table may have been emptied
-      if (responsible.getAsBoolean()) {
+      List<IndexedType> own = types.values().stream().filter(responsible).toList();
+      if (!own.isEmpty()) {
         run(INDEX_LIMIT, this::indexStates);
       }
-      if (wanted || responsible.getAsBoolean()) {
-        wanted =
-            !untilNextCheck(type -> connection -> !repair(connection, type, type.signatures()));
+      if (wanted || !own.isEmpty()) {
+        wanted = !untilNextCheck(
+            wanted ? types.values() : own,
+            type -> connection -> !repair(connection, type, type.signatures()));
       }
-      if (!wanted && responsible.getAsBoolean() && run(INDEX_LIMIT, summaries::install)) {
-        var unused = untilNextCheck(type -> connection -> summaries.writeNext(connection, type));
+      if (!wanted && !own.isEmpty() && run(INDEX_LIMIT, summaries::install)) {
+        var unused =
+            untilNextCheck(own, type -> connection -> summaries.writeNext(connection, type));
       }
     } catch (Exception failed) { // the queries report it
       QueryLog.LOG.debug("index table not maintained", failed);
     }
   }
 
-  /** Repeats a step for each type while it returns true. Returns false if the time has run out. */
-  private boolean untilNextCheck(Function<IndexedType, TransactionRunner.Work<Boolean>> step) {
-    for (IndexedType type : types.values()) {
+  /** Repeats a step for each of some types while it returns true. Returns false if the time has run out. */
+  private boolean untilNextCheck(
+      Collection<IndexedType> some, Function<IndexedType, TransactionRunner.Work<Boolean>> step) {
+    for (IndexedType type : some) {
       try {
         while (run(REPAIR_LIMIT, step.apply(type))) {
           if (System.nanoTime() - nextCheck > 0) {

@@ -73,6 +73,11 @@ public final class IndexedType {
         .toList();
   }
 
+  /** As {@link Reader#beans}. */
+  public List<String> beans() {
+    return reader.beans();
+  }
+
   String signature(int field) {
     return signatures.get(field - Selection.BY_ID);
   }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the {@linkplain SummaryFormat summaries} of passivated entities to the {@link IndexTable}, in the background. It marks the rows of the
  * entry and the state, so that the trigger of {@link SummarySchema} drops the summary when either changes. An entity without a summary only takes
- * longer to query. The connections must be in auto-commit mode. Thread-safe, except for {@link #install}.
+ * longer to query. The connections must be in auto-commit mode. Thread-safe, except for {@link #install} and {@link #writeNext}.
  */
 final class SummaryWriter {
   private static final int ENTITIES_PER_STATEMENT = 128;
@@ -55,11 +56,15 @@ final class SummaryWriter {
   private final Collection<IndexedType> types;
   private final StoreBackoff retries = new StoreBackoff(Duration.ofMinutes(1));
 
+  /** The consecutive failures of {@link #writeNext}. */
+  private final Map<IndexedType, Integer> failures = new ConcurrentHashMap<>();
+
   /** By the prefix of the type; empty unless the schema is complete. */
   private volatile Map<String, SummaryFormat> formats = Map.of();
 
-  /** A row of {@code supervised_entry}. */
-  private record Stored(String id, String newness, String key, ChildEntry entry) {}
+  /** A row of {@code supervised_entry}; {@code content} is its key and entry, or null if it is damaged. */
+  private record Stored(
+      String id, String newness, Map.@Nullable Entry<String, ChildEntry> content) {}
 
   SummaryWriter(EntryTable table, Collection<IndexedType> types) {
     this.table = table;
@@ -100,16 +105,27 @@ final class SummaryWriter {
     return !formats.isEmpty();
   }
 
-  /** Summarizes the next entities of a type, and returns whether more may be waiting. */
+  /** Summarizes the next entities of a type, and returns whether more may be waiting. A lasting failure is logged once. */
   boolean writeNext(Connection connection, IndexedType type) throws SQLException {
+    try {
+      boolean more = summarizeNext(connection, type);
+      failures.remove(type);
+      return more;
+    } catch (SQLException failed) {
+      if (failures.merge(type, 1, Integer::sum) == SILENT_FAILURES + 1) {
+        QueryLog.LOG.summariesNotWritten(type.prefix, FailureText.of(failed));
+      }
+      throw failed;
+    }
+  }
+
+  private boolean summarizeNext(Connection connection, IndexedType type) throws SQLException {
     SummaryFormat format = formatOf(type);
     List<Stored> entries = format == null ? List.of() : unmarked(connection, format);
     if (format == null || entries.isEmpty()) {
       return false;
     }
-    List<String> stateIds = entries.stream()
-        .map(entry -> table.id(RegistryKey.stateOf(entry.key())))
-        .toList();
+    List<String> stateIds = entries.stream().map(this::stateIdOf).toList();
     Map<String, Stored> states = new HashMap<>();
     EntryTable.byId(
         connection,
@@ -161,26 +177,42 @@ final class SummaryWriter {
   }
 
   private Stored stored(ResultSet row) throws SQLException {
-    Map.Entry<String, byte[]> content = table.decode(row.getString(1), row.getBytes(3));
-    return new Stored(
-        row.getString(1),
-        row.getString(2),
-        content.getKey(),
-        EntryCodec.readOrUnreadable(content.getKey(), content.getValue()));
+    String id = row.getString(1);
+    try {
+      Map.Entry<String, byte[]> content = table.decode(id, row.getBytes(3));
+      ChildEntry entry = EntryCodec.readOrUnreadable(content.getKey(), content.getValue());
+      return new Stored(id, row.getString(2), Map.entry(content.getKey(), entry));
+    } catch (RuntimeException damaged) { // must not hold up the other entities
+      QueryLog.LOG.debugf(damaged, "row %s not summarized", id);
+      return new Stored(id, row.getString(2), null);
+    }
+  }
+
+  /** The id of no row if the entry is damaged, which then is marked alone. */
+  private String stateIdOf(Stored entry) {
+    return entry.content() == null
+        ? ""
+        : table.id(RegistryKey.stateOf(entry.content().getKey()));
   }
 
   /** An entity that cannot be read gets no summary, so that its queries read its rows and report the reason. */
-  private static Optional<byte[]> summarize(SummaryFormat format, Stored entry, Stored state) {
-    if (!entry.entry().isPassivated()) { // the level 2 release leaves the status of a row unchanged
+  private static Optional<byte[]> summarize(
+      SummaryFormat format, Stored entryRow, Stored stateRow) {
+    if (entryRow.content() == null || stateRow.content() == null) {
+      return Optional.empty();
+    }
+    String key = entryRow.content().getKey();
+    ChildEntry entry = entryRow.content().getValue();
+    if (!entry.isPassivated()) { // the level 2 release leaves the status of a row unchanged
       return Optional.empty();
     }
     try {
       return format
           .type()
-          .summary(entry.key(), entry.entry(), state.entry())
-          .flatMap(summary -> format.encode(summary, entry.entry().expiry()));
+          .summary(key, entry, stateRow.content().getValue())
+          .flatMap(summary -> format.encode(summary, entry.expiry()));
     } catch (RuntimeException unreadable) {
-      QueryLog.LOG.debugf(unreadable, "'%s' not summarized", entry.key());
+      QueryLog.LOG.debugf(unreadable, "'%s' not summarized", key);
       return Optional.empty();
     }
   }

@@ -85,7 +85,7 @@ class TransactionalTermsTest {
         : TestDatabase.overriding(transaction, "close", open -> {}));
     Store store = Store.in(() -> source, "shop", 4, Clock.systemUTC())
         .with(new FailurePolicy(true, TestTimeouts.SOON));
-    store.indexValuesOf(List.of(ORDER));
+    store.indexValuesOf(List.of(ORDER), type -> false);
     store.open("a", key -> 0);
     TransactionalRows rows = store.transactionalRows().orElseThrow();
     assertThat(rows.replace(KEY, null, state(1))).isTrue();
