@@ -48,6 +48,10 @@ final class StoreWriter implements CommitTargets.Storage {
   private static final int RECENT_KEYS = 4_096;
   private static final int AVERAGED_BATCHES = 8;
   private static final int MIN_GATHERED_WRITES = 8;
+
+  /** Waiting for more would leave too few callers to run while the batch is written. */
+  private static final int MAX_GATHERED_WRITES = 16;
+
   private static final long MAX_GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final StoreBackend backend;
@@ -364,7 +368,8 @@ final class StoreWriter implements CommitTargets.Storage {
   private void gather(int concurrent) throws InterruptedException {
     if (backend.isShared() && concurrent >= MIN_GATHERED_WRITES) {
       backlog.awaitQueued(
-          concurrent, Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS)));
+          Math.min(concurrent, MAX_GATHERED_WRITES),
+          Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS)));
     }
   }
 
