@@ -209,7 +209,9 @@ final class OwnCacheManager {
         .purgeOnStartup(!store.isShared()) // Infinispan insists, and the store ignores it
         .segmented(false)
         .withProperties(properties);
-    cache.expiration().disableReaper(); // nothing expires, and it would read all evicted entries
+    // Nothing expires, and the reaper would read all evicted entries. With a store, Infinispan
+    // overrides both disableReaper() and a negative interval.
+    cache.expiration().wakeUpInterval(0);
     cache
         .clustering()
         .stateTransfer()

@@ -74,6 +74,12 @@ class WriteThroughStoreTest {
         .untilAsserted(() -> assertThat(stores.get(0).read(any -> true)).containsKeys(key, later));
   }
 
+  @Test
+  void no_reaper_reads_the_evicted_entries() throws Exception {
+    assertThat(start().cache().getCacheConfiguration().expiration().wakeUpInterval())
+        .isZero();
+  }
+
   private static boolean isPrimary(Cache<String, byte[]> cache, String key) {
     return cache
         .getAdvancedCache()
