@@ -36,11 +36,16 @@ public record CommitTargets(Owners owners, Supplier<Storage> storage, Supplier<G
     void ended(boolean confirmed);
   }
 
-  /** The store, for entries that their owners have. */
+  /** The store, which takes entries once their owners have them. */
   public interface Storage {
 
     /** For a node without a store. */
     Storage NONE = new Storage() {};
+
+    /** Runs a direct write at once. While the store is busy, it may delay the frames to the owners until it can take the entry. */
+    default void replicateInGroup(Runnable replication) {
+      replication.run();
+    }
 
     /** Replaces Infinispan's write-through for a direct write. Runs {@code done} once that has ended, even if the store is failing. */
     default void writeThrough(String key, byte[] entry, Runnable done) {

@@ -99,6 +99,10 @@ public final class Committer implements AutoCloseable {
     }
 
     void replicate() {
+      to.targets().storage().get().replicateInGroup(this::sendToOwners);
+    }
+
+    private void sendToOwners() {
       if (!to.targets().owners().write(key, frame, this::onReplies)) {
         grid.put(key, entry);
       }

@@ -104,7 +104,11 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private final Scheduler scheduler;
   private final List<ReplicatedMap.Observer> observers = new CopyOnWriteArrayList<>();
   private final Function<UUID, SendQueue> newQueue;
-  private final Map<UUID, SendQueue> queues = new ConcurrentHashMap<>();
+  private final Map<UUID, SendQueue> requests = new ConcurrentHashMap<>();
+
+  /** Separate, so that a reply does not flush the writes that this node holds back for a batch. */
+  private final Map<UUID, SendQueue> replies = new ConcurrentHashMap<>();
+
   private final Map<Long, Write> inFlight = new ConcurrentHashMap<>();
   private final AtomicBoolean sweepScheduled = new AtomicBoolean();
   private final Runnable unconfirmed;
@@ -157,7 +161,8 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   /** Ends the writes in flight, whose owners may never reply. */
   public void topologyChanged() {
-    queues.clear();
+    requests.clear();
+    replies.clear();
     inFlight.keySet().forEach(this::fail);
   }
 
@@ -264,7 +269,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   private void send(List<UUID> nodes, long id, byte[] frame) {
     for (UUID node : nodes) {
-      SendQueue queue = node.equals(self) ? null : queue(node);
+      SendQueue queue = node.equals(self) ? null : requests.computeIfAbsent(node, newQueue);
       if (queue != null && (queue.isFull() || !queue.send(frame))) {
         fail(id);
       }
@@ -382,7 +387,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     WireOutput out = new WireOutput(1 + Long.BYTES);
     out.writeByte(reply);
     out.writeLong(id);
-    queue(to).send(out.toByteArray());
+    replies.computeIfAbsent(to, newQueue).send(out.toByteArray());
   }
 
   private void apply(long topology, String key, Supplier<byte[]> next, IntConsumer reply) {
@@ -442,9 +447,5 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private boolean isCurrent(long topology) {
     Topology own = stableTopology();
     return own != null && own.id() == topology;
-  }
-
-  private SendQueue queue(UUID to) {
-    return queues.computeIfAbsent(to, newQueue);
   }
 }

@@ -53,6 +53,7 @@ final class StoreWriter implements CommitTargets.Storage {
   private static final int MAX_GATHERED_WRITES = 16;
 
   private static final long MAX_GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final Duration MAX_WAIT_FOR_OWNERS = Duration.ofMillis(20);
 
   private final StoreBackend backend;
   private final FailurePolicy policy;
@@ -60,6 +61,7 @@ final class StoreWriter implements CommitTargets.Storage {
   private final EntryLookup registry;
   private final LongConsumer durations;
   private final WriteBacklog backlog = new WriteBacklog();
+  private final WriteGroup group = new WriteGroup();
   private final StoreStatus status;
   private final IsolatedWrites isolated;
   private final StoreSynchronizer synchronizer;
@@ -112,7 +114,11 @@ final class StoreWriter implements CommitTargets.Storage {
     backend.attach(all);
     everyActiveTick(periodic);
     thread.start();
-    everyActiveTick(this::watch);
+    everyActiveTick(() -> {
+      if (watch()) {
+        group.close(); // the owners must not depend on the database
+      }
+    });
     everyActiveTick(() -> {
       synchronizer.watch(registry);
       if (synchronizer.hasWork()) {
@@ -195,6 +201,11 @@ final class StoreWriter implements CommitTargets.Storage {
     return done;
   }
 
+  @Override
+  public void replicateInGroup(Runnable replication) {
+    group.add(replication);
+  }
+
   /** Each owner has written its own journal, and {@link #confirm} writes the row of a strict store. */
   @Override
   public void writeThrough(String key, byte[] entry, Runnable done) {
@@ -248,6 +259,7 @@ final class StoreWriter implements CommitTargets.Storage {
     while (!closing) {
       writeNextBatch();
     }
+    group.close();
     retries.reset();
     flush();
     LocalEntries last = lastEntries;
@@ -273,6 +285,9 @@ final class StoreWriter implements CommitTargets.Storage {
   /** Throws nothing, since no other thread would write the backlog. */
   private void writeNextBatch() {
     try {
+      if (retries.failures() > 0 || backlog.queued() == 0) {
+        group.close(); // no batch may end soon
+      }
       TimeUnit.NANOSECONDS.sleep(retries.nanosUntilDue());
       List<EntryChange> batch =
           backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
@@ -353,23 +368,34 @@ final class StoreWriter implements CommitTargets.Storage {
       }
     }
     batchEnds();
-    int concurrent = backlog.queued();
+    int concurrent = backlog.queued() + group.size();
     Batch.run(() -> backlog.written(written));
-    if (!backlog.isBehind()) {
+    boolean caughtUp = !backlog.isBehind();
+    if (caughtUp) {
       status.caughtUp();
-      gather(concurrent);
+    }
+    if (caughtUp && !closing && backend.isShared() && concurrent >= MIN_GATHERED_WRITES) {
+      gather(Math.min(concurrent, MAX_GATHERED_WRITES));
+    } else {
+      group.close();
     }
   }
 
   /**
-   * Lets the callers of the last batch join the next one, because a statement costs a database much more than a row. Waits only if there are
-   * many concurrent writes, and no longer than a write takes.
+   * Lets the callers of the last batch join the next one, for no longer than a write takes, and then replicates their writes together. A statement
+   * or a message costs much more than one more entry in it.
    */
-  private void gather(int concurrent) throws InterruptedException {
-    if (backend.isShared() && concurrent >= MIN_GATHERED_WRITES) {
-      backlog.awaitQueued(
-          Math.min(concurrent, MAX_GATHERED_WRITES),
-          Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS)));
+  private void gather(int writes) throws InterruptedException {
+    Duration limit = Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS));
+    if (!group.isOpen()) {
+      backlog.awaitQueued(writes, limit);
+      group.open();
+      return;
+    }
+    group.awaitSize(writes - backlog.queued(), limit);
+    int queued = backlog.queued();
+    if (group.send() && queued < writes) {
+      backlog.awaitQueued(queued + 1, MAX_WAIT_FOR_OWNERS);
     }
   }
 
@@ -388,13 +414,15 @@ final class StoreWriter implements CommitTargets.Storage {
     }
   }
 
-  private synchronized void watch() {
+  /** Returns whether the present batch has taken a whole tick. */
+  private synchronized boolean watch() {
     int limit = (int) (policy.timeout().toMillis() / TICK_MILLIS);
     String reason = "no write has succeeded within " + Durations.format(policy.timeout());
     if (!failing && batchTicks >= 0 && ++batchTicks > limit) {
       fail(backend.delay().orElse(reason));
     }
     isolated.releaseOverdue(limit, reason);
+    return failing || batchTicks > 1;
   }
 
   private synchronized void fail(String reason) {
@@ -413,6 +441,7 @@ final class StoreWriter implements CommitTargets.Storage {
         thread.interrupt(); // retry now, and not on the connection that hangs
       }
     }
+    group.close();
     boolean interrupted = Thread.interrupted();
     try {
       long before;

@@ -1,5 +1,6 @@
 package io.supervised.engine.registry.store;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.DirtyEntry.Waiter;
@@ -31,6 +32,10 @@ final class WriteBacklog {
   private final Map<String, DirtyEntry> awaited = new LinkedHashMap<>();
   private final Map<String, DirtyEntry> behind = new LinkedHashMap<>();
   private final Map<String, DirtyEntry> isolated = new LinkedHashMap<>();
+
+  /** Runs after all confirmations of a message, so that their writes form one batch. */
+  private final Runnable signal = this::signal;
+
   private boolean suspended;
   private boolean woken;
 
@@ -66,10 +71,14 @@ final class WriteBacklog {
       behind.remove(key);
       queue.put(key, entry);
     }
-    if (queued() >= wanted) {
+    if (queued() >= wanted && !Batch.deferOnThisThread(signal)) {
       notifyAll();
     }
     return entry;
+  }
+
+  private synchronized void signal() {
+    notifyAll();
   }
 
   private @Nullable DirtyEntry find(String key) {

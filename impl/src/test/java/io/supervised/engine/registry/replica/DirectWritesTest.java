@@ -2,6 +2,7 @@ package io.supervised.engine.registry.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
@@ -30,6 +31,22 @@ class DirectWritesTest {
 
   private void write(byte[] state) {
     assertThat(grid.holder().writes.write(KEY, state, outcomes::add)).isTrue();
+  }
+
+  @Test
+  void a_reply_does_not_send_the_writes_that_are_held_back() {
+    Owner other = grid.owners.get(1);
+    List<Runnable> flushes = new ArrayList<>();
+    Batch.within(
+        flushes::add, () -> other.writes.write(RegistryKey.stateOf("cart"), STATE, outcomes::add));
+
+    write(STATE);
+    grid.deliverAll();
+    assertThat(grid.holder().entries).containsOnlyKeys(KEY);
+
+    flushes.forEach(Runnable::run);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true, true);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
@@ -18,13 +19,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The threads of the store survive and report failures outside of a write. */
+/** The threads of the store survive and report failures outside of a write, and strand no write that they hold back. */
 class StoreWriterTest {
 
   private static final EntryChange CHANGE =
@@ -87,6 +93,72 @@ class StoreWriterTest {
     awaitProblems("store-internal-error");
   }
 
+  enum BatchOutcome {
+    SUCCEEDS,
+    FAILS,
+    HANGS
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_write_that_is_held_back_for_a_batch_is_sent_however_that_ends(BatchOutcome outcome) {
+    CompletableFuture<Boolean> held = new CompletableFuture<>();
+    CompletableFuture<Boolean> sent = new CompletableFuture<>();
+    backend.duringWrite = () -> {
+      if (!held.isDone() && isHeldBack(() -> sent.complete(true))) {
+        held.complete(true);
+        backend.broken = outcome == BatchOutcome.FAILS;
+        if (outcome == BatchOutcome.HANGS) {
+          sent.join();
+        }
+      }
+    };
+    for (int caller = 0; caller < 8; caller++) {
+      writeUntil(held, "order-" + caller, 1);
+    }
+    writer.start(() -> {});
+
+    assertThat(held).succeedsWithin(SOON);
+    assertThat(sent).succeedsWithin(SOON);
+  }
+
+  @Test
+  void the_writes_of_a_few_callers_are_never_held_back() {
+    Set<Boolean> held = ConcurrentHashMap.newKeySet();
+    AtomicInteger batches = new AtomicInteger();
+    CompletableFuture<Boolean> enough = new CompletableFuture<>();
+    backend.duringWrite = () -> {
+      held.add(isHeldBack(() -> {}));
+      if (batches.incrementAndGet() == 20) {
+        enough.complete(true);
+      }
+    };
+    for (int caller = 0; caller < 7; caller++) {
+      writeUntil(enough, "order-" + caller, 1);
+    }
+    writer.start(() -> {});
+
+    assertThat(enough).succeedsWithin(SOON);
+    assertThat(held).containsExactly(false);
+  }
+
+  private boolean isHeldBack(Runnable flush) {
+    AtomicBoolean deferred = new AtomicBoolean();
+    writer.replicateInGroup(() -> deferred.set(Batch.defer(flush)));
+    return deferred.get();
+  }
+
+  /** A caller that makes its next write as soon as the last one is stored. */
+  private void writeUntil(Future<?> end, String child, int version) {
+    if (!end.isDone()) {
+      writer.confirm(
+          RegistryKey.stateOf(child),
+          TestEntries.state(1, version, new byte[] {1}),
+          () -> writeUntil(end, child, version + 1),
+          () -> {});
+    }
+  }
+
   private void awaitProblems(String... kinds) {
     await()
         .atMost(SOON)
@@ -96,9 +168,16 @@ class StoreWriterTest {
   private static final class Backend implements StoreBackend {
     final Set<String> keys = ConcurrentHashMap.newKeySet();
     volatile boolean broken;
+    volatile Runnable duringWrite = () -> {};
+
+    @Override
+    public boolean isShared() {
+      return true;
+    }
 
     @Override
     public Map<String, String> write(List<EntryChange> changes) throws IOException {
+      duringWrite.run();
       if (broken) {
         throw new IOException("broken");
       }
