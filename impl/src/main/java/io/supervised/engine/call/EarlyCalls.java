@@ -18,7 +18,7 @@ final class EarlyCalls {
   /** A start that takes longer is left to the caller's retries, which also follow a child that starts elsewhere. */
   static final long MAX_HOLD_MILLIS = 240;
 
-  private static final long FIRST_CHECK_MILLIS = 16;
+  private static final long TICK_MILLIS = 16;
 
   /** A call that is held. */
   @FunctionalInterface
@@ -30,8 +30,8 @@ final class EarlyCalls {
   private final Map<String, Line> lines = new ConcurrentHashMap<>();
   private final Scheduler scheduler;
 
-  /** The lines that await their first check. Most have ended by then, so they share one timer. */
-  private List<Line> unchecked = new ArrayList<>(); // guarded by this
+  /** The lines that await the next tick. Most end within a few ticks, so they share one timer. */
+  private List<Line> ticking = new ArrayList<>(); // guarded by this
 
   EarlyCalls(Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -52,26 +52,30 @@ final class EarlyCalls {
         return;
       }
     }
-    if (addUnchecked(created)) {
-      scheduler.after(FIRST_CHECK_MILLIS, () -> Batch.run(this::checkNewLines));
+    awaitTick(created);
+  }
+
+  private void awaitTick(Line line) {
+    if (addTicking(line)) {
+      scheduler.after(TICK_MILLIS, () -> Batch.run(this::tick));
     }
   }
 
-  /** Each check is a task of its own, so that a failure strands no other line. */
-  private void checkNewLines() {
-    for (Line line : takeUnchecked()) {
-      Batch.runAtEnd(() -> line.check(FIRST_CHECK_MILLIS, FIRST_CHECK_MILLIS));
+  /** Each line has a task of its own, so that a failure strands no other one. */
+  private void tick() {
+    for (Line line : takeTicking()) {
+      Batch.runAtEnd(line::tick);
     }
   }
 
   /** Returns whether it is the first. */
-  private synchronized boolean addUnchecked(Line line) {
-    return unchecked.add(line) && unchecked.size() == 1;
+  private synchronized boolean addTicking(Line line) {
+    return ticking.add(line) && ticking.size() == 1;
   }
 
-  private synchronized List<Line> takeUnchecked() {
-    List<Line> due = unchecked;
-    unchecked = new ArrayList<>();
+  private synchronized List<Line> takeTicking() {
+    List<Line> due = ticking;
+    ticking = new ArrayList<>();
     return due;
   }
 
@@ -86,6 +90,8 @@ final class EarlyCalls {
     private final String child;
     private final Deque<Held> calls = new ArrayDeque<>(1);
     private boolean releasing;
+    private long waitedMillis;
+    private long nextCheckMillis = TICK_MILLIS;
 
     /** Whether another thread has asked for a release during this one, which may have looked at the child too early. */
     private boolean askedAgain;
@@ -101,11 +107,14 @@ final class EarlyCalls {
     }
 
     /** A start that the holder cannot decide is not reported, so the line also checks with exponential backoff. */
-    void check(long lastDelay, long waited) {
-      release(waited < MAX_HOLD_MILLIS);
+    void tick() {
+      waitedMillis += TICK_MILLIS;
+      if (waitedMillis >= nextCheckMillis) {
+        nextCheckMillis = Math.min(2 * waitedMillis + TICK_MILLIS, MAX_HOLD_MILLIS);
+        release(waitedMillis < MAX_HOLD_MILLIS);
+      }
       if (first() != null) {
-        long delay = Math.min(2 * lastDelay, MAX_HOLD_MILLIS);
-        scheduler.after(delay, () -> check(delay, waited + delay));
+        awaitTick(this);
       }
     }
 

@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -115,11 +116,12 @@ final class OutgoingCalls {
     return outbox != null && outbox.withdraw(call);
   }
 
-  /** Ends expired calls, and calls that cannot be sent because the node has lost quorum. */
+  /** Ends expired calls, and calls that cannot be sent because the node has lost quorum. Retries those whose child is starting. */
   void sweep() {
     boolean lost = cluster.hasLostQuorum();
     for (Outbox outbox : outboxes.values()) {
       outbox.expire(clock.getAsLong());
+      outbox.retryIfStarting();
       if (lost) {
         outbox.failWaiting(call -> !call.isRepeatable(), outcomes::quorumLost);
       }
@@ -272,6 +274,8 @@ final class OutgoingCalls {
     private boolean broken;
     private boolean probing; // one call at a time, until the host runs or keeps one
     private boolean backingOff;
+    private boolean starting; // the child is about to run, so the sweep ends the backoff
+    private OptionalLong probedAt = OptionalLong.empty(); // while the probe has no timer
     private int backoffMillis = 1;
     private boolean retired;
     private Optional<StartFailure> startFailure = Optional.empty(); // as reported in this stream
@@ -300,7 +304,15 @@ final class OutgoingCalls {
     /** Retries the waiting calls after a change that may allow them to be sent. */
     synchronized void retry() {
       backingOff = false;
+      starting = false;
       flush();
+    }
+
+    /** A start usually reports its end first, so a timer for each would wake a thread in vain. */
+    synchronized void retryIfStarting() {
+      if (starting) {
+        retry();
+      }
     }
 
     private void flush() {
@@ -313,7 +325,10 @@ final class OutgoingCalls {
 
     /** Returns whether the next call may be sent now, and begins a stream for it if needed. */
     private boolean prepareSend() {
-      if (broken || backingOff || (probing && !sent.isEmpty())) {
+      if (broken || backingOff) {
+        return false;
+      } else if (probing && !sent.isEmpty()) {
+        limitProbe();
         return false;
       } else if (sent.isEmpty() && !beginStream()) {
         backOff();
@@ -333,7 +348,17 @@ final class OutgoingCalls {
         requeue(number, call);
         backOff();
       } else if (probing) {
-        scheduler.after(PROBE_MILLIS, () -> endProbing(id));
+        probedAt = OptionalLong.of(clock.getAsLong());
+      }
+    }
+
+    /** Only a probe for which another call waits needs a timer. */
+    private void limitProbe() {
+      if (probedAt.isPresent()) {
+        long age = TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - probedAt.getAsLong());
+        CallId probe = new CallId(stream, sent.firstKey());
+        probedAt = OptionalLong.empty();
+        scheduler.after(Math.max(0, PROBE_MILLIS - age), () -> endProbing(probe));
       }
     }
 
@@ -370,6 +395,15 @@ final class OutgoingCalls {
       if (host != null) {
         host = null;
         streams.remove(stream);
+      }
+    }
+
+    private void awaitStartOrBackOff() {
+      if (incoming.isAboutToRun(child)) {
+        starting = true;
+        backingOff = true;
+      } else {
+        backOff();
       }
     }
 
@@ -561,8 +595,7 @@ final class OutgoingCalls {
         sendSettled(refusing, stream);
         endAfterFailedStart(refusing);
         if (refusing.equals(hostOf(child))) {
-          backoffMillis = incoming.isAboutToRun(child) ? MAX_BACKOFF_MILLIS : backoffMillis;
-          backOff();
+          awaitStartOrBackOff();
         }
       }
       flush();

@@ -47,9 +47,11 @@ class EarlyCallsTest {
   }
 
   @Test
-  void children_that_start_together_share_their_first_check() {
+  void children_that_start_together_share_their_checks() {
     early.hold("order", call("order"));
     early.hold("cart", call("cart"));
+    checks.remove().run();
+    checks.remove().run();
     assertThat(checks).hasSize(1);
 
     started = true;

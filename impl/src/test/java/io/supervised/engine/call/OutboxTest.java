@@ -55,6 +55,16 @@ class OutboxTest {
   }
 
   @Test
+  void a_later_call_follows_a_probe_that_is_accepted_but_slow() {
+    makeRefused("first");
+    assertThat(transport.takeSent()).containsExactly("first");
+    outbox.add(call("second"));
+    assertThat(transport.takeSent()).isEmpty();
+    transport.passTime();
+    assertThat(transport.takeSent()).containsExactly("second");
+  }
+
+  @Test
   void the_other_calls_wait_while_the_probe_is_refused() {
     makeRefused("first", "second");
     for (int time = 0; time < 50; time++) {
