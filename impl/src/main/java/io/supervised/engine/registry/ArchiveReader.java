@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
@@ -35,8 +34,8 @@ public final class ArchiveReader {
 
   private Batch collecting = new Batch();
 
-  /** The reads of {@link #readLater} that have not begun; null unless a task serves them. */
-  private @Nullable List<Request> requests;
+  /** The reads of {@link #readLater} that have not begun. */
+  private List<Request> requests = new ArrayList<>();
 
   private record Request(List<String> keys, CompletableFuture<Map<String, byte[]>> rows) {}
 
@@ -85,8 +84,8 @@ public final class ArchiveReader {
             Collectors.toMap(key -> key, key -> requireNonNull(rows.get(key)), (one, same) -> one));
   }
 
-  /** As {@link #read}, but any number of waiting reads occupy one thread of the executor, on which they also complete. They fail if it rejects the task. */
-  CompletionStage<Map<String, byte[]>> readLater(Collection<String> keys, Executor executor) {
+  /** As {@link #read}, but holds no thread while it waits. Completes on the archive's thread for lookups, or fails if that cannot be started. */
+  CompletionStage<Map<String, byte[]>> readLater(Collection<String> keys) {
     List<String> covered = keys.stream().filter(ArchiveReader::covers).toList();
     if (covered.isEmpty()) {
       return CompletableFuture.completedStage(Map.of());
@@ -94,44 +93,35 @@ public final class ArchiveReader {
     Request request = new Request(covered, new CompletableFuture<>());
     if (enqueue(request)) {
       try {
-        executor.execute(this::serve);
+        archive.onLookupThread(this::serve);
       } catch (RuntimeException | Error rejected) { // an Error if no thread can be created
-        abandonRequests().forEach(each -> each.rows().completeExceptionally(rejected));
+        takeRequests().forEach(each -> each.rows().completeExceptionally(rejected));
       }
     }
     return request.rows();
   }
 
-  /** Returns whether a task must be started. */
+  /** Returns whether it is the first, so that a task must be started. */
   private synchronized boolean enqueue(Request request) {
-    List<Request> waiting = requests;
-    requests = waiting == null ? new ArrayList<>() : waiting;
-    requests.add(request);
-    return waiting == null;
+    return requests.add(request) && requests.size() == 1;
   }
 
   private synchronized List<Request> takeRequests() {
-    List<Request> waiting = requireNonNull(requests);
-    requests = waiting.isEmpty() ? null : new ArrayList<>();
+    List<Request> waiting = requests;
+    requests = new ArrayList<>();
     return waiting;
   }
 
-  /** Lets the next read start a task. */
-  private synchronized List<Request> abandonRequests() {
-    List<Request> waiting = requireNonNull(requests);
-    requests = null;
-    return waiting;
-  }
-
+  /** Joins no {@link Batch}, whose caller may be waiting for this thread. */
   private void serve() {
-    for (List<Request> next = takeRequests(); !next.isEmpty(); next = takeRequests()) {
-      try {
-        Map<String, byte[]> rows =
-            read(next.stream().flatMap(request -> request.keys().stream()).toList());
-        next.forEach(request -> request.rows().complete(select(request.keys(), rows)));
-      } catch (RuntimeException | Error failed) {
-        next.forEach(request -> request.rows().completeExceptionally(failed));
-      }
+    List<Request> waiting = takeRequests();
+    try {
+      Set<String> keys = new HashSet<>();
+      waiting.forEach(request -> keys.addAll(request.keys()));
+      Map<String, byte[]> rows = query(() -> archive.read(keys));
+      waiting.forEach(request -> request.rows().complete(select(request.keys(), rows)));
+    } catch (RuntimeException | Error failed) {
+      waiting.forEach(request -> request.rows().completeExceptionally(failed));
     }
   }
 

@@ -27,6 +27,9 @@ public interface EntryArchive {
   /** The stored entries of those keys that have one. */
   Map<String, byte[]> read(Collection<String> keys);
 
+  /** Runs a task on the thread that queries for {@link #read}, which saves its reads two thread switches. Other reads wait for the task. */
+  void onLookupThread(Runnable task);
+
   /** Removes a row unless it is newer than the entry. Completes once it is removed, or once the store fails; it is then removed later. */
   CompletionStage<Void> remove(String key, byte[] entry);
 

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -43,18 +42,16 @@ public final class HolderReader {
    * Reads the current entries of children that may be about to start. May wait for the data grid, but not for the archive.
    *
    * @param stateRows receives, by the key of the child, the state rows that the same query has read from the archive
-   * @param querying runs tasks that block
    */
   public CompletionStage<Map<String, ChildEntry>> lookUp(
       Collection<String> keys,
       TombstoneHorizon horizon,
-      BiConsumer<String, Optional<byte[]>> stateRows,
-      Executor querying) {
+      BiConsumer<String, Optional<byte[]>> stateRows) {
     Map<String, ChildEntry> entries = inGrid(keys);
     return registry
         .archive()
         .map(archive -> archive
-            .readLater(withStates(keys, key -> true), querying)
+            .readLater(withStates(keys, key -> true))
             .thenApply(rows -> addRows(entries, keys, rows, horizon, stateRows)))
         .orElseGet(() -> CompletableFuture.completedStage(entries));
   }

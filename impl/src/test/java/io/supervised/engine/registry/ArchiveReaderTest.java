@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,13 @@ class ArchiveReaderTest {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<Set<?>> queries = new ArrayList<>();
   private Runnable duringNextQuery = () -> {};
+  private Executor lookupThread = tasks::add;
   private final ArchiveReader reader =
       new ArchiveReader(Intercepted.of(EntryArchive.class, null, (operation, arguments, real) -> {
+        if (arguments[0] instanceof Runnable task) {
+          lookupThread.execute(task);
+          return null;
+        }
         queries.add(Set.copyOf((Collection<?>) arguments[0]));
         Runnable step = duringNextQuery;
         duringNextQuery = () -> {};
@@ -33,7 +39,7 @@ class ArchiveReaderTest {
       }));
 
   private CompletionStage<Map<String, byte[]>> readLater(String key) {
-    return reader.readLater(List.of(key), tasks::add);
+    return reader.readLater(List.of(key));
   }
 
   private static void assertHasKeys(CompletionStage<Map<String, byte[]>> read, String... keys) {
@@ -62,6 +68,8 @@ class ArchiveReaderTest {
     var unused = readLater("order/1");
 
     tasks.remove().run();
+    assertThat(later.get(0)).isNotDone();
+    tasks.remove().run();
 
     assertThat(tasks).isEmpty();
     assertThat(queries).hasSize(2);
@@ -88,10 +96,12 @@ class ArchiveReaderTest {
   @Test
   void a_rejected_task_fails_the_waiting_reads_and_no_later_one() {
     List<CompletionStage<Map<String, byte[]>>> waiting = new ArrayList<>();
-    waiting.add(reader.readLater(List.of("order/1"), task -> {
+    lookupThread = task -> {
       waiting.add(readLater("order/2"));
       throw new RejectedExecutionException("saturated");
-    }));
+    };
+    waiting.add(readLater("order/1"));
+    lookupThread = tasks::add;
     var next = readLater("order/1");
     tasks.remove().run();
 

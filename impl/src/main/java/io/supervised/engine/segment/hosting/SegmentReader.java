@@ -164,7 +164,7 @@ final class SegmentReader {
     TombstoneHorizon horizon = horizon(segment);
     return registry
         .forHolder()
-        .lookUp(keys(segment, children), horizon, stateRows, threads.replying())
+        .lookUp(keys(segment, children), horizon, stateRows)
         .thenApply(entries -> unpurged(entries, horizon));
   }
 

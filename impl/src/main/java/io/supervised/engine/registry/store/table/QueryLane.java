@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs queries one at a time, so that any number of callers takes one connection. The queries run on a thread of the lane: a caller that is
@@ -28,6 +30,7 @@ final class QueryLane {
   private final ThreadPoolExecutor thread;
   private final Duration patience;
   private final Map<String, CompletableFuture<Long>> waitingCounts = new ConcurrentHashMap<>();
+  private volatile @Nullable Thread runningTask;
 
   /** {@code patience} limits the wait of a caller, including that for the queries before its own. */
   QueryLane(String threadName, Duration patience) {
@@ -43,12 +46,29 @@ final class QueryLane {
 
   /** @throws IllegalStateException if the query fails or is late, or if this thread is interrupted */
   <V> V call(Callable<V> query) {
-    Future<V> result = thread.submit(query);
+    FutureTask<V> result = new FutureTask<>(query);
+    if (Thread.currentThread().equals(runningTask)) {
+      result.run();
+    } else {
+      thread.execute(result);
+    }
     try {
       return await(result);
     } finally {
       result.cancel(false);
     }
+  }
+
+  /** Runs a task in the turn of one query, on the thread of the lane. Its own queries run at once. */
+  void execute(Runnable task) {
+    thread.execute(() -> {
+      runningTask = Thread.currentThread();
+      try {
+        task.run();
+      } finally {
+        runningTask = null;
+      }
+    });
   }
 
   /** As {@link #call}, but callers with the same key share a query that has not begun yet. */

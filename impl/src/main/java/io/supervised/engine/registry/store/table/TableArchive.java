@@ -131,6 +131,11 @@ final class TableArchive implements EntryArchive {
   }
 
   @Override
+  public void onLookupThread(Runnable task) {
+    lookups.execute(task);
+  }
+
+  @Override
   public CompletionStage<Void> remove(String key, byte[] entry) {
     return writer.apply(new EntryChange(key, entry, true));
   }
