@@ -41,6 +41,7 @@ import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.BeanComparison;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ClusterRollout;
+import io.supervised.engine.segment.command.CommandRouters;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
@@ -277,7 +278,7 @@ public final class NodeWiring {
     CallRouter commandRouter = calls.router().completingOn(threads.internalCallbacks());
     this.survey = new NodeSurvey(loop::state, commandRouter);
     this.registrars = new RegistrarClient(
-        registrar -> commandRouter,
+        new CommandRouters(calls.router(), threads.internalCallbacks()),
         configuration.calls().deadline(),
         callTimer.on(threads.internalCallbacks()),
         System::nanoTime);

@@ -6,6 +6,7 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RestoreMarker;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +24,9 @@ public interface Registrar {
 
   /** The format level of {@link #find}, {@link #select} and {@link #terminateAgain}. */
   int LOOKUP_LEVEL = 4;
+
+  /** The names of the frequent requests whose arguments and replies are so small that any thread may handle them. */
+  Set<String> BRIEF = Set.of("terminate", "find");
 
   /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);

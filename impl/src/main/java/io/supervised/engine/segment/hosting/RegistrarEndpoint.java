@@ -32,9 +32,6 @@ final class RegistrarEndpoint implements Callee {
   private static final Set<String> NEED_STORE =
       Set.of("start", "terminate", "terminateAgain", "restart", "place", "group", "move");
 
-  /** The frequent requests whose arguments and replies are so small that any thread may handle them. */
-  private static final Set<String> BRIEF = Set.of("terminate", "find");
-
   private final SegmentThreads threads;
   private final CommandLimit limit;
   private final Supplier<@Nullable Registrar> registrar;
@@ -79,7 +76,11 @@ final class RegistrarEndpoint implements Callee {
   }
 
   private static boolean isBrief(Delivery command) {
-    return command.method().map(Method::getName).filter(BRIEF::contains).isPresent();
+    return command
+        .method()
+        .map(Method::getName)
+        .filter(Registrar.BRIEF::contains)
+        .isPresent();
   }
 
   private void submit(Predicate<Runnable> executor, Delivery command) {
