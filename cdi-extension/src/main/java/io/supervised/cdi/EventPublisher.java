@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventPublisher implements SupervisorListener {
 
+  /** Stands for all events of its class when observers are resolved. */
+  private static final ChildEvent ANY_CHILD =
+      new ChildEvent("", "", new ClusterNode("", new UUID(0, 0)), new Token(0, "", 0, 0));
+
   private final BeanManager container;
   private final ContainerAdapter adapter;
   private final Executor asynchronous;
@@ -105,16 +109,21 @@ final class EventPublisher implements SupervisorListener {
   }
 
   @Override
+  public boolean watchesActivations() {
+    return isObserved(ANY_CHILD, ChildStarted.Literal.INSTANCE)
+        || isObserved(ANY_CHILD, ChildStopped.Literal.INSTANCE);
+  }
+
+  @Override
   public boolean watchesCluster() {
-    ClusterNode node = new ClusterNode("", new UUID(0, 0));
-    ChildEvent any = new ChildEvent("", "", node, new Token(0, "", 0, 0));
-    return isObservedAnywhere(any, ChildStarted.Literal.INSTANCE)
-        || isObservedAnywhere(any, ChildStopped.Literal.INSTANCE)
+    return isObservedAnywhere(ANY_CHILD, ChildStarted.Literal.INSTANCE)
+        || isObservedAnywhere(ANY_CHILD, ChildStopped.Literal.INSTANCE)
         || isObservedAnywhere(
-            new CrashEvent(any, "", Optional.empty(), 0, Optional.empty()),
+            new CrashEvent(ANY_CHILD, "", Optional.empty(), 0, Optional.empty()),
             ChildCrashed.Literal.INSTANCE)
-        || isObservedAnywhere(new GivenUpEvent(any, "", 0), ChildGivenUp.Literal.INSTANCE)
-        || isObservedAnywhere(new MoveEvent(any, node), ChildMoved.Literal.INSTANCE);
+        || isObservedAnywhere(new GivenUpEvent(ANY_CHILD, "", 0), ChildGivenUp.Literal.INSTANCE)
+        || isObservedAnywhere(
+            new MoveEvent(ANY_CHILD, ANY_CHILD.node()), ChildMoved.Literal.INSTANCE);
   }
 
   private void publish(Object event, Annotation... kind) {

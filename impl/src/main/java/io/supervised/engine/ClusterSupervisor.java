@@ -100,7 +100,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     }
     SupervisorListener listeners = SupervisorListener.all(
         configuration.admin().isEnabled() ? new EventRecorder(events) : SupervisorListener.NONE,
-        FlightRecorder.listener(),
+        new FlightRecorder(),
         listener);
     this.plan = new NodePlan(
         configuration,

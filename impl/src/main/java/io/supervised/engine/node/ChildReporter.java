@@ -51,7 +51,9 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   public void started(LiveChild child) {
     node.opening.startFinished(child);
     node.segments.reports().started(child);
-    node.events.postChildEvent(new ChildStarted(event(child)));
+    if (node.plan.listener().watchesActivations()) {
+      node.events.postChildEvent(new ChildStarted(event(child)));
+    }
   }
 
   @Override
@@ -78,7 +80,7 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   public void ended(LiveChild child, ActivationOutcome ending) {
     node.host.forget(child);
     node.opening.startFinished(child);
-    if (ending.activeMillis() >= 0) {
+    if (ending.activeMillis() >= 0 && node.plan.listener().watchesActivations()) {
       node.events.postChildEvent(new ChildStopped(event(child)));
     }
     node.segments.reports().ended(child, ending);

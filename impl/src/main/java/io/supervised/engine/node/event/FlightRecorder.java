@@ -2,17 +2,18 @@ package io.supervised.engine.node.event;
 
 import io.supervised.engine.call.CallTimer;
 
-/** Adds Flight Recorder events to a node, if the runtime has that module. */
-public final class FlightRecorder {
+/** Records the events of a node while Flight Recorder is in use, if the runtime has that module. */
+public final class FlightRecorder implements SupervisorListener {
 
-  private FlightRecorder() {}
+  @Override
+  public void onEvent(SupervisorEvent event) {
+    if (CallTimer.mayBeRecording()) {
+      FlightEvents.commit(event);
+    }
+  }
 
-  /** Returns the listener that records this node's events while Flight Recorder is in use. */
-  public static SupervisorListener listener() {
-    return event -> {
-      if (CallTimer.mayBeRecording()) {
-        FlightEvents.commit(event);
-      }
-    };
+  @Override
+  public boolean watchesActivations() {
+    return CallTimer.mayBeRecording();
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 public interface SupervisorListener {
 
   /** Ignores all events. */
-  SupervisorListener NONE = event -> {};
+  SupervisorListener NONE = all();
 
   void onEvent(SupervisorEvent event);
 
@@ -20,6 +20,14 @@ public interface SupervisorListener {
    */
   default boolean watchesCluster() {
     return false;
+  }
+
+  /**
+   * Whether the listener needs {@code ChildStarted} and {@code ChildStopped} at present, each of which wakes its thread. Called for each of them, on
+   * any thread, and must not block. If one listener of a node needs them, all receive them.
+   */
+  default boolean watchesActivations() {
+    return true;
   }
 
   /** The event history that this listener keeps. */
@@ -39,6 +47,11 @@ public interface SupervisorListener {
       @Override
       public boolean watchesCluster() {
         return all.stream().anyMatch(SupervisorListener::watchesCluster);
+      }
+
+      @Override
+      public boolean watchesActivations() {
+        return all.stream().anyMatch(SupervisorListener::watchesActivations);
       }
 
       @Override
