@@ -82,12 +82,16 @@ final class RowIndex {
         !passivated || placed ? null : entry.written().grant().round());
   }
 
-  /** Whether a state has the status {@link #DEPENDENT}. The states of declared children and the nodes' own records have no start operation. */
+  /**
+   * Whether a state has the status {@link #DEPENDENT}. The states of declared children and the nodes' own records have no start operation. Nor has
+   * a deleted state, but a restart reads that with its tombstone. It keeps the status, so that a deletion adds no entries to the indexes.
+   */
   static boolean isDependent(String key, @Nullable ChildEntry entry) {
     return RegistryKey.isPage(key)
         || (entry != null
             && entry.desired() instanceof DesiredState.SavedState saved
-            && !saved.startId().equals(DesiredState.NO_OPERATION));
+            && (!saved.startId().equals(DesiredState.NO_OPERATION)
+                || (saved.state().isNone() && !RegistryKey.isInternal(key))));
   }
 
   /** As {@link StateTerms#type}, for a name or the prefix of a type. */

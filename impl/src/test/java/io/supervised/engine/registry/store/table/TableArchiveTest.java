@@ -10,6 +10,9 @@ import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -31,6 +34,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,6 +72,30 @@ class TableArchiveTest {
   @Test
   void a_released_table_is_indexed_although_its_migration_is_interrupted() throws Exception {
     migratesAndAnswers(database.source());
+  }
+
+  @Test
+  void a_deleted_state_is_in_no_index_of_resident_rows_but_is_loaded_with_its_tombstone()
+      throws Exception {
+    Version version = TestEntries.started(2, 1).written();
+    DesiredState deleted = new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED);
+    Map<String, byte[]> rows = Map.of(
+        "order/1",
+        EntryCodec.of(
+            new ChildEntry(new DesiredState.Ended(UUID.randomUUID()), version, version, null)),
+        RegistryKey.stateOf("order/1"),
+        EntryCodec.of(new ChildEntry(deleted, version, version, null)),
+        RegistryKey.stateOf(TombstoneHorizon.RESIDENT_NAME),
+        EntryCodec.of(new TombstoneHorizon(Version.NONE).entry(version)));
+    Store store = indexed(database.source());
+    rows.forEach((key, entry) -> write(store, key, entry));
+
+    try (Connection connection = database.source().getConnection()) {
+      String resident = "SELECT COUNT(*) FROM supervised_entry WHERE status = " + RowIndex.RESIDENT;
+      assertThat(EntryTable.number(connection, resident)).isEqualTo(2);
+    }
+    assertThat(start(database.source(), REFUSE).load((key, entry) -> {}))
+        .containsExactlyInAnyOrderEntriesOf(rows);
   }
 
   @ParameterizedTest
