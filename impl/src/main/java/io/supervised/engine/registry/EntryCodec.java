@@ -126,6 +126,15 @@ public final class EntryCodec {
     }
   }
 
+  /** False for most entries that are not those of a passivated child, and for all states. Much cheaper than {@link #read}. */
+  public static boolean mayBePassivated(byte[] entry) {
+    if (!EntryVersions.isReadable(entry)) {
+      return false;
+    }
+    int kind = EntryVersions.length(entry);
+    return kind < entry.length && (entry[kind] == ENDED || entry[kind] == EXTENDED);
+  }
+
   /** As {@code read}, but returns {@link ChildEntry#unreadable} instead of an empty result. */
   public static ChildEntry readOrUnreadable(String key, byte[] frame) {
     return read(key, frame).orElseGet(ChildEntry::unreadable);

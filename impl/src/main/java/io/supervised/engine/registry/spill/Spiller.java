@@ -52,7 +52,8 @@ public final class Spiller {
 
   static boolean isPassivated(String key, byte[] entry) {
     try {
-      return EntryCodec.read(key, entry).filter(ChildEntry::isPassivated).isPresent();
+      return EntryCodec.mayBePassivated(entry)
+          && EntryCodec.read(key, entry).filter(ChildEntry::isPassivated).isPresent();
     } catch (UncheckedIOException damaged) { // its reader reports that
       return false;
     }

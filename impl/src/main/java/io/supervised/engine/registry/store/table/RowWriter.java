@@ -94,7 +94,7 @@ final class RowWriter {
     Map<String, Archivable> found = new HashMap<>();
     for (Row row : rows) {
       EntryChange change = row.change();
-      if (archives && !change.removal() && !RegistryKey.isState(change.key())) {
+      if (archives && !change.removal() && EntryCodec.mayBePassivated(change.entry())) {
         RowIndex.decode(change)
             .filter(ChildEntry::isPassivated)
             .flatMap(entry ->
