@@ -20,7 +20,7 @@ record Lives(String name, Workload workload, Product peer) implements Row {
       if (product == Product.JDBC) {
         cluster.create(0, 0);
       }
-      Turn turn = Turn.warm(cluster, Workload.IN_FLIGHT, new BitSet());
+      Turn turn = Turn.sustained(cluster, Workload.IN_FLIGHT, new BitSet());
       figures.add(name + ", per second", turn.perSecond());
       figures.add(name + ", p99 µs", turn.p99());
       figures.add(name + ", CPU µs of the JVMs per life", turn.cpuPerCall());

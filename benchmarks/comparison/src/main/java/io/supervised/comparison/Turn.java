@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** One measurement of calls from the first node of a cluster; latencies and CPU time are in microseconds. */
 record Turn(double median, double p99, double perSecond, double cpuPerCall, int warmUpSeconds) {
   private static final int SETTLED_TURNS = 3;
   private static final int MAX_WARM_UP_TURNS = Integer.getInteger("warm-up", 60) / Latency.SECONDS;
+  private static final int SUSTAINED_TURNS = 11;
   private static final double FASTER = 1.05;
   private static final double NEARLY_WARM = 0.8;
 
@@ -39,6 +41,28 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
         warm.perSecond,
         warm.cpuPerCall,
         (int) (slowTurns + 1) * Latency.SECONDS);
+  }
+
+  /** Averages consecutive turns, for a load whose background work, such as a vacuum, is longer than one. The percentiles are the turns' medians. */
+  static Turn sustained(Cluster cluster, int inFlight, BitSet counters) throws IOException {
+    int warmUpSeconds = warm(cluster, inFlight, counters).warmUpSeconds;
+    List<Turn> turns = new ArrayList<>();
+    for (int turn = 0; turn < SUSTAINED_TURNS; turn++) {
+      turns.add(measure(cluster, inFlight, counters));
+    }
+    System.err.println("Measured, per second: "
+        + turns.stream().map(turn -> Math.round(turn.perSecond)).toList());
+    double sumOfRates = turns.stream().mapToDouble(Turn::perSecond).sum();
+    return new Turn(
+        median(turns.stream().mapToDouble(Turn::median)),
+        median(turns.stream().mapToDouble(Turn::p99)),
+        sumOfRates / SUSTAINED_TURNS,
+        turns.stream().mapToDouble(turn -> turn.cpuPerCall * turn.perSecond).sum() / sumOfRates,
+        warmUpSeconds);
+  }
+
+  private static double median(DoubleStream ofTurns) {
+    return ofTurns.sorted().toArray()[SUSTAINED_TURNS / 2];
   }
 
   private static Turn measure(Cluster cluster, int inFlight, BitSet counters) throws IOException {
