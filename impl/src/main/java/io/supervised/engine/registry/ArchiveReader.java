@@ -112,7 +112,7 @@ public final class ArchiveReader {
     return waiting;
   }
 
-  /** Joins no {@link Batch}, whose caller may be waiting for this thread. */
+  /** Bypasses {@link #querying}, because a blocking read may hold that lock while it waits for this thread. */
   private void serve() {
     List<Request> waiting = takeRequests();
     try {

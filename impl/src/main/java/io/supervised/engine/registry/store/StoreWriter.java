@@ -382,8 +382,8 @@ final class StoreWriter implements CommitTargets.Storage {
   }
 
   /**
-   * Lets the callers of the last batch join the next one, for no longer than a write takes, and then replicates their writes together. A statement
-   * or a message costs much more than one more entry in it.
+   * Waits at most the duration of a write for the callers of the last batch to join the next one. An open group is then sent, and the writer also
+   * waits for its first confirmations. A statement or a message costs much more than one more entry in it.
    */
   private void gather(int writes) throws InterruptedException {
     Duration limit = Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS));
