@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,21 +31,27 @@ class ClusterWideTest {
 
   @Test
   void nothing_is_listened_to_unless_somebody_observes_all_nodes() {
-    assertThat(watches()).isFalse();
-    assertThat(watches(OwnNode.class)).isFalse();
-    assertThat(watches(InStep.class)).isTrue();
-    assertThat(watches(Later.class)).isTrue();
-    assertThat(watches(OwnNode.class, Later.class)).isTrue();
+    assertThat(watches(EventPublisher::watchesCluster)).isFalse();
+    assertThat(watches(EventPublisher::watchesCluster, OwnNode.class)).isFalse();
+    assertThat(watches(EventPublisher::watchesCluster, InStep.class)).isTrue();
+    assertThat(watches(EventPublisher::watchesCluster, Later.class)).isTrue();
+    assertThat(watches(EventPublisher::watchesCluster, OwnNode.class, Later.class))
+        .isTrue();
   }
 
-  private static boolean watches(Class<?>... beans) {
+  @Test
+  void the_starts_and_stops_of_a_node_are_posted_only_if_somebody_observes_them() {
+    assertThat(watches(EventPublisher::watchesActivations)).isFalse();
+    assertThat(watches(EventPublisher::watchesActivations, OwnNode.class)).isTrue();
+  }
+
+  private static boolean watches(Predicate<EventPublisher> events, Class<?>... beans) {
     try (Application alone = Application.start(PORT, Map.of(), beans)) {
-      return new EventPublisher(
-              alone.container().getBeanManager(),
-              new ContainerAdapter() {},
-              Runnable::run,
-              Runnable::run)
-          .watchesCluster();
+      return events.test(new EventPublisher(
+          alone.container().getBeanManager(),
+          new ContainerAdapter() {},
+          Runnable::run,
+          Runnable::run));
     }
   }
 

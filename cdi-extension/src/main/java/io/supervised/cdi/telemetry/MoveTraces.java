@@ -4,7 +4,6 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Tracer;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.ChildMoved;
-import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tracer supplies null if tracing is not enabled
  */
-record MoveTraces(Supplier<@Nullable Tracer> tracer) implements SupervisorListener {
+record MoveTraces(Supplier<@Nullable Tracer> tracer) {
 
   private static final AttributeKey<String> FROM = AttributeKey.stringKey("supervised.move.from");
   private static final AttributeKey<String> TO = AttributeKey.stringKey("supervised.move.to");
   private static final AttributeKey<String> REASON =
       AttributeKey.stringKey("supervised.move.reason");
 
-  @Override
-  public void onEvent(SupervisorEvent event) {
+  void onEvent(SupervisorEvent event) {
     if (event instanceof ChildMoved moved) {
       trace(moved);
     }

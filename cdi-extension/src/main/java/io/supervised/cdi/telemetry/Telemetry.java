@@ -69,7 +69,19 @@ public final class Telemetry {
 
   /** Returns the listener that traces moves, and counts crashes and quorum losses. */
   public SupervisorListener listener() {
-    return SupervisorListener.all(this::countFailure, new MoveTraces(traces::tracer));
+    MoveTraces moves = new MoveTraces(traces::tracer);
+    return new SupervisorListener() {
+      @Override
+      public void onEvent(SupervisorEvent event) {
+        countFailure(event);
+        moves.onEvent(event);
+      }
+
+      @Override
+      public boolean watchesActivations() {
+        return false;
+      }
+    };
   }
 
   private void countFailure(SupervisorEvent event) {

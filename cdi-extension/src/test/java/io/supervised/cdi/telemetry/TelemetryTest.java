@@ -32,6 +32,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.List;
@@ -166,6 +167,15 @@ class TelemetryTest {
               .contains("supervised.child.crashes {supervised.bean=\"clerk\"} 1"));
     }
     assertThat(told()).noneMatch(metric -> metric.startsWith("supervised.child.count"));
+  }
+
+  @Test
+  void telemetry_needs_no_event_for_each_start_and_stop() {
+    try (Application application = Application.start(TestPorts.draw(), Map.of(), Metrics.class)) {
+      Telemetry telemetry = new Telemetry(application.get(BeanManager.class));
+
+      assertThat(telemetry.listener().watchesActivations()).isFalse();
+    }
   }
 
   @Test
