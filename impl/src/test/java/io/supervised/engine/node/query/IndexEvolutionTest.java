@@ -138,6 +138,22 @@ class IndexEvolutionTest {
   }
 
   @Test
+  void a_new_index_omits_deleted_entities_and_finds_their_successors() {
+    unindexed(items -> {
+      IntStream.range(0, 4).forEach(id -> items.get(id).resize(7));
+      items.delete(1);
+      items.delete(2);
+    });
+
+    release(database.source(), WithIndexes.class, WithIndexes::new, (node, items) -> {
+      assertThat(QueryCluster.idsOnceIndexed(items.query().equalTo("origin", "unknown")))
+          .containsExactly("0", "3");
+      items.get(2).resize(7);
+      assertThat(items.query().equalTo("length", 7).ids()).containsExactly("0", "2", "3");
+    });
+  }
+
+  @Test
   void indexes_follow_new_releases_and_rollbacks() {
     unindexed(items -> IntStream.range(0, 300).forEach(id -> items.get(id).resize(id)));
     assertThatThrownBy(() -> database.execute("SELECT * FROM supervised_index"))

@@ -73,12 +73,8 @@ class StoredFormatsTest {
   /** The table has an active, a placed and three archived children, a page of receipts, the second horizon, the marker, the timeline and the floor. */
   @Test
   void an_indexed_table_is_loaded_and_queried_through_its_columns() throws Exception {
-    try (TestDatabase database = new TestDatabase();
-        InputStream script =
-            StoredFormatsTest.class.getResourceAsStream("/store/indexed-table.sql")) {
-      database.execute(new String(script.readAllBytes(), UTF_8));
-      Store store = Store.in(database::source, "shop", 64, Clock.systemUTC())
-          .with(new FailurePolicy(true, Duration.ofSeconds(10)));
+    try (TestDatabase database = new TestDatabase()) {
+      Store store = restored(database, "indexed-table.sql");
       String placed = RegistryKey.placed(3, "placed");
       String horizon = TombstoneHorizon.stateKey(TombstoneHorizon.RESIDENT_NAME, 7, name -> 3);
 
@@ -102,6 +98,30 @@ class StoredFormatsTest {
       assertThat(archive.countPassivated("eu:")).isEqualTo(1);
       assertThat(archive.countEntities(List.of("cart"), "eu:cart/")).isEqualTo(1);
     }
+  }
+
+  /** The table has a tombstone, the deleted state of its child with the status 2, the second horizon, the marker and the timeline. */
+  @Test
+  void a_deleted_state_is_loaded_with_its_tombstone() throws Exception {
+    try (TestDatabase database = new TestDatabase()) {
+      String state = RegistryKey.stateOf("order/1");
+
+      Map<String, byte[]> loaded = restored(database, "deleted-state.sql").open("a");
+
+      assertThat(loaded)
+          .containsOnlyKeys("order/1", state, RegistryKey.stateOf(TombstoneHorizon.RESIDENT_NAME));
+      assertThat(entry(loaded, "order/1").desired()).isInstanceOf(DesiredState.Ended.class);
+      assertThat(entry(loaded, state).savedState().orElseThrow().state().isNone())
+          .isTrue();
+    }
+  }
+
+  private static Store restored(TestDatabase database, String dump) throws Exception {
+    try (InputStream script = StoredFormatsTest.class.getResourceAsStream("/store/" + dump)) {
+      database.execute(new String(script.readAllBytes(), UTF_8));
+    }
+    return Store.in(database::source, "shop", 64, Clock.systemUTC())
+        .with(new FailurePolicy(true, Duration.ofSeconds(10)));
   }
 
   @Test
