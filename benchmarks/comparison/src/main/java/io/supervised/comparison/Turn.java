@@ -13,11 +13,23 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
   private static final int SETTLED_TURNS = 3;
   private static final int MAX_WARM_UP_TURNS = Integer.getInteger("warm-up", 60) / Latency.SECONDS;
   private static final int SUSTAINED_TURNS = 11;
+
+  /** The milliseconds of JIT compilation in one turn up to which a cluster counts as warm. */
+  private static final int IDLE_COMPILERS = 1_000;
+
+  /** Lives run so much code that they still get faster while the compilers are less busy than that. */
+  private static final int IDLE_COMPILERS_IF_SUSTAINED = 150;
+
   private static final double FASTER = 1.05;
   private static final double NEARLY_WARM = 0.8;
 
   /** Measures after a warm-up, which ends when throughput has stopped growing and the JIT compilers are nearly idle, or after the seconds in the system property {@code warm-up}. */
   static Turn warm(Cluster cluster, int inFlight, BitSet counters) throws IOException {
+    return warm(cluster, inFlight, counters, IDLE_COMPILERS);
+  }
+
+  private static Turn warm(Cluster cluster, int inFlight, BitSet counters, int idleCompilers)
+      throws IOException {
     List<Double> warmUp = new ArrayList<>();
     double best = 0;
     int settled = 0;
@@ -25,7 +37,7 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
       long compiled = cluster.sum("compilation");
       double perSecond = measure(cluster, inFlight, counters).perSecond();
       warmUp.add(perSecond);
-      boolean compiling = cluster.sum("compilation") - compiled > 1_000;
+      boolean compiling = cluster.sum("compilation") - compiled > idleCompilers;
       settled = compiling || perSecond > FASTER * best ? 0 : settled + 1;
       best = Math.max(best, perSecond);
     }
@@ -45,7 +57,8 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
 
   /** Averages consecutive turns, for a load whose background work, such as a vacuum, is longer than one. The percentiles are the turns' medians. */
   static Turn sustained(Cluster cluster, int inFlight, BitSet counters) throws IOException {
-    int warmUpSeconds = warm(cluster, inFlight, counters).warmUpSeconds;
+    int warmUpSeconds =
+        warm(cluster, inFlight, counters, IDLE_COMPILERS_IF_SUSTAINED).warmUpSeconds;
     List<Turn> turns = new ArrayList<>();
     for (int turn = 0; turn < SUSTAINED_TURNS; turn++) {
       turns.add(measure(cluster, inFlight, counters));
