@@ -17,7 +17,7 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
   /** The milliseconds of JIT compilation in one turn up to which a cluster counts as warm. */
   private static final int IDLE_COMPILERS = 1_000;
 
-  /** Lives run so much code that they still get faster while the compilers are less busy than that. */
+  /** The same limit for {@link #sustained}. It is lower, because lives run so much code that they keep getting faster. */
   private static final int IDLE_COMPILERS_IF_SUSTAINED = 150;
 
   private static final double FASTER = 1.05;
