@@ -40,7 +40,9 @@ class CallGoldenTest {
             new CallFrame.LeavingNoted(),
             new CallFrame.Probe(TO, 9, List.of("left", "right"), CALL),
             new CallFrame.Deadlocked(CALL, "left -> left"),
-            new CallFrame.Past(false, true, List.of("event"))),
+            new CallFrame.Past(false, true, List.of("event")),
+            new CallFrame.Interest(9, "cart", "version"),
+            new CallFrame.Notice(9, true)),
         Arrays.stream(RefusalReason.values())
             .map(reason -> new CallFrame.Refused(CALL, reason, "70")));
   }

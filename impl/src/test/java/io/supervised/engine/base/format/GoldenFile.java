@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,9 +15,12 @@ import java.util.stream.Stream;
 /** Lines that a release produced. This release must still produce each of them, and may add others. */
 public record GoldenFile(String release, String name) {
 
+  /** The folder into which a release writes its files; null in an ordinary run. */
+  private static final String WRITE_TO = System.getProperty("golden.write");
+
   /** A file of the previous release. */
   public GoldenFile(String name) {
-    this("796a1f22", name);
+    this("06f1e28b", name);
   }
 
   /** A line for some bytes. */
@@ -25,11 +30,22 @@ public record GoldenFile(String release, String name) {
 
   public void assertProducedBy(Stream<String> lines) {
     List<String> produced = lines.toList();
+    if (WRITE_TO != null) {
+      write(produced);
+    }
     assertThat(lines())
         .isNotEmpty()
         .filteredOn(line -> !produced.contains(line))
         .as("lines of %s that have changed, which would break a rolling upgrade", name)
         .isEmpty();
+  }
+
+  private void write(List<String> produced) {
+    try {
+      Files.write(Path.of(WRITE_TO, name + ".txt"), produced);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
   }
 
   /** The bytes of the line with that label. */

@@ -34,6 +34,9 @@ class WireNamesTest {
       "codec.RecordShape",
       "codec.OptionalSurrogate",
       "codec.CauseSurrogate",
+      "codec.AdaptedSurrogate",
+      "codec.Preamble",
+      "ScopedEntities$SerialForm",
       "codec.References$Reference",
       "call.SerializedChild");
 

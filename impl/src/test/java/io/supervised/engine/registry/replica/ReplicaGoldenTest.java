@@ -50,7 +50,10 @@ class ReplicaGoldenTest {
                     ReplicaRequest.LEAVING, true, new ReplicaRequest.Successor(true, false, TABLE)),
                 lines(ReplicaRequest.ENTRIES, Map.of("cart", new byte[] {17}), true),
                 lines(ReplicaRequest.INHERIT, Map.of(18, Set.of(REPLICA)), true),
-                lines(ReplicaRequest.COPY, false, new ReplicaRequest.Copy(true, VIEW)))
+                lines(ReplicaRequest.COPY, false, new ReplicaRequest.Copy(true, VIEW)),
+                lines(ReplicaRequest.IMPORT, false, new ImportTurns.Status(ImportTurns.Phase.WRITING, 19)),
+                lines(ReplicaRequest.IMPORTED, new ImportTurns.EntryBatch(VIEW, Map.of("cart", new byte[] {20})), true),
+                lines(ReplicaRequest.STORED, true, new StoreComparison.Offer(StoreComparison.Stage.COMPARING, new byte[] {21}, VIEW)))
             .flatMap(lines -> lines));
   }
 
