@@ -28,6 +28,7 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
+import io.supervised.engine.registry.Archiver;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SharedSignal;
@@ -92,8 +93,6 @@ public final class NodeWiring {
   private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
   private static final Duration EVICTION_INTERVAL = Duration.ofMillis(500);
 
-  private static final Duration GRID_EVICTION_INTERVAL = Duration.ofSeconds(10);
-  private static final Duration GRID_RETENTION = Duration.ofMinutes(2);
   private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
   private static final Duration OBSERVER_CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
@@ -420,7 +419,8 @@ public final class NodeWiring {
       }
       if (registry.archive().isPresent()) {
         lifecycle.blocking.every(
-            GRID_EVICTION_INTERVAL, () -> segments.maintenance().evictFromGrid(GRID_RETENTION));
+            Archiver.CHECK_INTERVAL,
+            () -> segments.maintenance().evictFromGrid(Archiver.RETENTION));
       }
     });
     return due;

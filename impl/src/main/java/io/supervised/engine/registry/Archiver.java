@@ -19,6 +19,12 @@ import java.util.stream.LongStream;
  */
 public final class Archiver {
 
+  /** How long a passivated child stays unchanged in the data grid, at least, before only the archive has it. */
+  public static final Duration RETENTION = Duration.ofMinutes(2);
+
+  /** How often a node checks whether a sweep is due. */
+  public static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
   private static final int BATCH_ENTRIES = 256;
   private static final int BATCH_BYTES = 4 << 20;
 
