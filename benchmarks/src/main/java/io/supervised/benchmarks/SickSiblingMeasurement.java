@@ -12,7 +12,7 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.segment.RestartBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,10 +72,10 @@ public final class SickSiblingMeasurement {
 
   /** With pauses of up to 100 ms after crashes by calls, which are a quarter of this. */
   private static SupervisionOptions restartsSoon() {
-    Duration first = Backoff.DEFAULT.initial().multipliedBy(4);
+    Duration first = RestartBackoff.DEFAULT.initial().multipliedBy(4);
     SupervisionOptions defaults = SupervisionOptions.defaults();
     return new SupervisionOptions(
-        new Backoff(first, first), defaults.stuckCallLimits(), defaults.threads());
+        new RestartBackoff(first, first), defaults.stuckCallLimits(), defaults.threads());
   }
 
   /** Measures, and prints what was measured. */

@@ -32,11 +32,12 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule the_core_is_pure = classes()
       .that()
-      .resideInAPackage("io.supervised.engine.core")
+      .resideInAnyPackage(ENGINE + ".core..", ENGINE + ".base.retry")
       .should()
       .onlyDependOnClassesThat()
       .resideInAnyPackage(
-          "io.supervised.engine.core",
+          ENGINE + ".core..",
+          ENGINE + ".base.retry",
           "io.supervised",
           "java.lang..",
           "java.util",
@@ -50,7 +51,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule the_core_reads_no_clock_and_draws_no_number = noClasses()
       .that()
-      .resideInAPackage("io.supervised.engine.core")
+      .resideInAnyPackage(ENGINE + ".core..", ENGINE + ".base.retry")
       .should()
       .callMethod(System.class, "nanoTime")
       .orShould()
@@ -113,7 +114,7 @@ class ArchitectureTest {
   static void each_area_uses_only_the_listed_areas(JavaClasses classes) {
     String belowNode = "base core codec registry cluster child call segment problem ledger metrics";
     CompositeArchRule.of(uses("base", "problem"))
-        .and(uses("core", ""))
+        .and(uses("core", "base.retry"))
         .and(uses("codec", "base problem"))
         .and(uses("registry", "base core codec problem"))
         .and(uses("cluster", "base core registry problem"))

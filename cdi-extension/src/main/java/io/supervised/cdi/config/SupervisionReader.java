@@ -11,7 +11,7 @@ import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.executor.ServerExecutor;
 import io.supervised.engine.child.executor.ThreadKind;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.segment.RestartBackoff;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -105,7 +105,7 @@ final class SupervisionReader {
     }
   }
 
-  private Backoff backoff(Backoff usual) {
+  private RestartBackoff backoff(RestartBackoff usual) {
     String key = "supervised.restart.backoff-min";
     Duration first = keys.duration(key, SHORTEST, DAY, UP_TO_A_DAY, usual.initial());
     Duration longest =
@@ -117,7 +117,7 @@ final class SupervisionReader {
           "at most supervised.restart.backoff-max, " + Durations.format(longest));
       return usual;
     }
-    return new Backoff(first, longest);
+    return new RestartBackoff(first, longest);
   }
 
   private Optional<Duration> limit(String key, Optional<Duration> usual) {

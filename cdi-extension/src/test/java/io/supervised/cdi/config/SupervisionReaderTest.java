@@ -11,7 +11,7 @@ import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.executor.ServerExecutor;
 import io.supervised.engine.child.executor.ThreadKind;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.segment.RestartBackoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,7 +54,7 @@ class SupervisionReaderTest {
     values.put("supervised.memory.limit", "90%");
     assertThat(reader.node().supervision())
         .isEqualTo(new SupervisionOptions(
-            new Backoff(Duration.ofMillis(50), Duration.ofMinutes(1)),
+            new RestartBackoff(Duration.ofMillis(50), Duration.ofMinutes(1)),
             new StuckCallLimits(Optional.empty(), Optional.of(Duration.ofMinutes(2))),
             ThreadKind.PLATFORM,
             Optional.empty(),

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.Durability;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.StateKeeper;
@@ -20,8 +21,6 @@ record ActivationStart(
     LogContext log,
     ChildTimers timers,
     @Nullable StateKeeper keeper) {
-
-  private static final long WAKE_RETRY_MILLIS = 5_000;
 
   /** Runs the code of the bean, which may block. */
   void begin() {
@@ -65,7 +64,7 @@ record ActivationStart(
 
   /** A child that starts on demand is passivated after a failed start, and must be woken again for its reminders and messages. */
   private PendingWork pendingWork() {
-    long retry = child.now().toEpochMilli() + WAKE_RETRY_MILLIS;
+    long retry = child.now().toEpochMilli() + Backoff.WAKE_UP.millis();
     try {
       return child.bean().policy().onDemand().isEmpty()
           ? PendingWork.NONE

@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.RunningCalls.Running;
 import io.supervised.engine.child.bean.ForwardingInstance;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
 final class ChildCalls implements Callee {
-  private static final long RETRY_MILLIS = 10;
 
   private final LiveChild child;
   private final ChildHost host;
@@ -275,7 +275,8 @@ final class ChildCalls implements Callee {
 
   private void completeLater(Runnable completion) {
     try {
-      var unused = host.threads().schedule(() -> complete(completion, false), RETRY_MILLIS);
+      var unused =
+          host.threads().schedule(() -> complete(completion, false), Backoff.BUSY.millis());
     } catch (RejectedExecutionException nodeStopped) {
       ChildLog.LOG.trace("the call has already failed with an unknown outcome", nodeStopped);
     }

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.problem.Problem;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class ChildProblems {
   private static final int CAPACITY = 10_000;
   private static final String UNREAD = ""; // the bean of a child whose entry was not read
-
-  /** Lets the callers that wait see a failure before their retries cause the next attempt. */
-  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   /** How long the failure of a first call is listed, which leaves no child behind. */
   private static final Duration RETENTION = Duration.ofMinutes(1);
@@ -141,7 +139,8 @@ public final class ChildProblems {
   /** Whether it is too early for another start on demand. */
   public synchronized boolean hasJustFailed(String child) {
     Failure last = starts.get(child);
-    return last != null && last.isWithin(RETRY_DELAY);
+    // The callers that wait must see the failure before their retries cause the next attempt.
+    return last != null && last.isWithin(Duration.ofMillis(Backoff.FAILURE.millis()));
   }
 
   /**

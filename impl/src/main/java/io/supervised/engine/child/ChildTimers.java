@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.Scheduled;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
 final class ChildTimers {
-
-  private static final Duration RETRY_DELAY = Duration.ofMillis(10);
 
   private final LiveChild child;
   private final ChildHost host;
@@ -277,7 +276,7 @@ final class ChildTimers {
 
     @Override
     public void refuse(Refusal reason) {
-      scheduleAfter(period == null ? RETRY_DELAY : period);
+      scheduleAfter(period == null ? Duration.ofMillis(Backoff.BUSY.millis()) : period);
     }
   }
 }

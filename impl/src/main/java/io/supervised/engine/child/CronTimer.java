@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.Cron.Missed;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.executor.ChildThreads;
@@ -18,9 +19,6 @@ final class CronTimer implements Delivery {
 
   /** The wall clock may be adjusted, or the machine suspended, during the wait for a tick. */
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
-
-  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
-  private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(1);
 
   private final CronMethod method;
   private final LiveChild child;
@@ -128,7 +126,7 @@ final class CronTimer implements Delivery {
       step.run();
     } catch (RuntimeException | Error failed) {
       runner.logFailure(failed);
-      scheduleAfter(FAILURE_BACKOFF);
+      scheduleAfter(Duration.ofMillis(Backoff.PERSISTENT.millis()));
     }
   }
 
@@ -149,7 +147,7 @@ final class CronTimer implements Delivery {
     }
     Instant now = clock.instant();
     if (!child.recordTickAndWait(method.tickKey(), now)) {
-      scheduleAfter(RETRY_DELAY); // it is about to stop
+      scheduleAfter(Duration.ofMillis(Backoff.FAILURE.millis())); // it is about to stop
       return;
     }
     setLastTick(now);
@@ -163,6 +161,6 @@ final class CronTimer implements Delivery {
 
   @Override
   public void refuse(Refusal reason) {
-    scheduleAfter(RETRY_DELAY);
+    scheduleAfter(Duration.ofMillis(Backoff.FAILURE.millis()));
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.commit.CheckpointReplication;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Attempts;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts the deliveries of one activation once they are replicated and due, and commits ledger changes that no call commits. Thread-safe. */
 final class DeliveryScheduler {
-  private static final long RETRY_MILLIS = 100;
 
   /** Bounds the effect of a step of the wall clock. */
   private static final long MAX_WAIT_MILLIS = 60_000;
@@ -204,7 +204,7 @@ final class DeliveryScheduler {
   }
 
   private void later(Runnable task) {
-    var unused = schedule(task, RETRY_MILLIS);
+    var unused = schedule(task, Backoff.FAILURE.millis());
   }
 
   private @Nullable ScheduledFuture<?> schedule(Runnable task, long millis) {

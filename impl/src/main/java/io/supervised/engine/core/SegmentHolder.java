@@ -1,6 +1,7 @@
 package io.supervised.engine.core;
 
 import io.supervised.Token;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.Effect.CloseSegment;
 import io.supervised.engine.core.Effect.DuplicateResolved;
@@ -46,7 +47,7 @@ import java.util.TreeMap;
  */
 final class SegmentHolder {
 
-  private static final ExponentialDelay REOPEN_DELAY = new ExponentialDelay(100, 10_000);
+  private static final Backoff REOPEN_DELAY = new Backoff(100, 10_000);
 
   private SegmentHolder() {}
 

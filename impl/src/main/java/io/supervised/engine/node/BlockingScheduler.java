@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.node.log.EngineLog;
@@ -13,8 +14,6 @@ import java.util.function.BooleanSupplier;
 /** Runs the periodic tasks that may block or scan. Each running task has its own thread, so none delays another. Thread-safe. */
 final class BlockingScheduler implements Scheduler, AutoCloseable {
 
-  private static final long RETRY_MILLIS = 1_000;
-
   private final TaskTimer timer;
   private final ExecutorService threads;
 
@@ -26,7 +25,7 @@ final class BlockingScheduler implements Scheduler, AutoCloseable {
 
   @Override
   public void after(long millis, Runnable task) {
-    timer.after(millis, () -> start(task, () -> after(RETRY_MILLIS, task)));
+    timer.after(millis, () -> start(task, () -> after(Backoff.PERSISTENT.millis(), task)));
   }
 
   /** As {@link TaskTimer#every(Duration, Runnable)}; a turn is skipped while the previous one runs. */

@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.core.Member;
@@ -28,9 +29,7 @@ final class EventHistorySync {
   private static final int HISTORY_SOURCES = 3;
 
   /** The data grid, which carries the requests, may take a while to merge, so they are repeated with exponential backoff. */
-  private static final long MIN_BACKOFF_MILLIS = 1_000;
-
-  private static final long MAX_BACKOFF_MILLIS = 32_000;
+  private static final Backoff RETRY = new Backoff(1_000, 32_000);
 
   private static final long SHARE_DELAY_MILLIS = 2_000;
 
@@ -100,15 +99,15 @@ final class EventHistorySync {
       }
       sendOwnEvents(listener.history(), HISTORY_SOURCES);
     });
-    requestAfter(MIN_BACKOFF_MILLIS);
+    requestAfter(RETRY.millis());
   }
 
   private void requestAfter(long millis) {
     timer.after(
         millis,
         () -> events.postNodeTask(listener -> {
-          if (sendOwnEvents(listener.history(), HISTORY_SOURCES) && millis < MAX_BACKOFF_MILLIS) {
-            requestAfter(2 * millis);
+          if (sendOwnEvents(listener.history(), HISTORY_SOURCES) && millis < RETRY.maxMillis()) {
+            requestAfter(RETRY.following(millis));
           }
         }));
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.log.RegistryLog;
@@ -35,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GridWriter implements AutoCloseable {
 
-  private static final long RETRY_MILLIS = 100;
   private static final int MAX_IN_FLIGHT = 256;
   private static final int MIN_BATCH_SIZE = 5; // a smaller batch costs more than it saves
   private static final long BATCH_MILLIS = 1_000;
@@ -208,7 +208,7 @@ final class GridWriter implements AutoCloseable {
   }
 
   private void backOff() throws InterruptedException {
-    long left = TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+    long left = Backoff.FAILURE.nanos();
     while (!closed && left > 0) {
       left = changed.awaitNanos(left);
     }

@@ -28,7 +28,7 @@ final class RestartLimiter {
   }
 
   /** The delay before the next restart. */
-  Duration nextDelay(Backoff backoff, double random) {
+  Duration nextDelay(RestartBackoff backoff, double random) {
     return (byCalls ? backoff.afterCalls() : backoff).nextDelay(consecutive, random);
   }
 
@@ -62,7 +62,7 @@ final class RestartLimiter {
    */
   boolean tryRestart(
       RestartLimit limit,
-      Backoff backoff,
+      RestartBackoff backoff,
       ActivationOutcome ending,
       Instant now,
       List<Instant> ofOthers) {
@@ -83,9 +83,9 @@ final class RestartLimiter {
    * Crashes caused by calls form a series of their own, so that no caller can impose the backoff of a child that cannot
    * start.
    */
-  private void count(ActivationOutcome ending, Backoff backoff) {
+  private void count(ActivationOutcome ending, RestartBackoff backoff) {
     boolean byCall = ending.exit() == ExitReason.CRASHED_BY_CALL;
-    Backoff kind = byCall ? backoff.afterCalls() : backoff;
+    RestartBackoff kind = byCall ? backoff.afterCalls() : backoff;
     consecutive = kind.consecutiveEnds(byCall == byCalls ? consecutive : 0, ending.activeMillis());
     byCalls = byCall;
   }

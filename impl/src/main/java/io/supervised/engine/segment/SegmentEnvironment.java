@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public interface SegmentEnvironment {
 
   /** The backoff for restarts. */
-  Backoff backoff();
+  RestartBackoff backoff();
 
   /** The formats that all members can read. */
   default FormatGate formats() {

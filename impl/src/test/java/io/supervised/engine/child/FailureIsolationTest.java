@@ -25,7 +25,7 @@ import io.supervised.engine.node.event.SupervisorEvent.ChildGivenUp;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.segment.RestartBackoff;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
@@ -70,7 +70,7 @@ class FailureIsolationTest {
     ClusterSupervisor made = new ClusterSupervisor(
         Configuration.defaults()
             .in(nodes.options())
-            .with(new SupervisionOptions(Backoff.DEFAULT, shortLimits, ThreadKind.AUTO))
+            .with(new SupervisionOptions(RestartBackoff.DEFAULT, shortLimits, ThreadKind.AUTO))
             .named("a"),
         List.of(bean),
         recorder,

@@ -341,8 +341,8 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   }
 
   @Override
-  public Backoff backoff() {
-    return Backoff.DEFAULT;
+  public RestartBackoff backoff() {
+    return RestartBackoff.DEFAULT;
   }
 
   @Override

@@ -43,8 +43,8 @@ abstract class SimulatedSegmentContext
   }
 
   @Override
-  public Backoff backoff() {
-    return Backoff.DEFAULT;
+  public RestartBackoff backoff() {
+    return RestartBackoff.DEFAULT;
   }
 
   @Override

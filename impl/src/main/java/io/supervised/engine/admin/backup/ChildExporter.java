@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.backup;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.ReceiptPage;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 final class ChildExporter {
 
   private static final int ATTEMPTS = 500;
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final RegistryLookup lookup;
   private final Consumer<String> warnings;
@@ -70,7 +69,7 @@ final class ChildExporter {
           return saved(name, segment, entry, Optional.empty());
         }
       }
-      LockSupport.parkNanos(RETRY_NANOS);
+      LockSupport.parkNanos(Backoff.BUSY.nanos());
     }
     throw BackupLog.LOG.unsettled(name);
   }

@@ -3,6 +3,7 @@ package io.supervised.engine.admin.operator;
 import io.supervised.QuorumLostException;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.NodeSurvey;
 import io.supervised.engine.operator.DeliveryList;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 public final class ClusterOperator {
 
   private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final Backoff RETRY = new Backoff(6, 100);
 
   private final LocalOperator local;
   private final NodeSurvey nodes;
@@ -118,7 +119,7 @@ public final class ClusterOperator {
       throw AdminLog.LOG.noChild(child);
     }
     long end = System.nanoTime() + TargetChild.WAIT.toNanos();
-    long backoff = RETRY_NANOS / 16; // most activations take only milliseconds
+    long backoff = RETRY.millis(); // most activations take only milliseconds
     do {
       int segment = registry.segmentOf(child);
       try {
@@ -135,8 +136,8 @@ public final class ClusterOperator {
       } catch (WrongTypeException olderRelease) {
         throw AdminLog.LOG.olderNode(child);
       }
-      LockSupport.parkNanos(backoff);
-      backoff = Math.min(2 * backoff, RETRY_NANOS);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(backoff));
+      backoff = RETRY.following(backoff);
     } while (System.nanoTime() - end < 0);
     throw AdminLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.executor;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.log.ChildLog;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ElasticPool implements Executor {
 
-  private static final long RETRY_MILLIS = 10;
   private static final long MAX_FLUSH_DELAY_MILLIS = 5;
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -158,7 +158,7 @@ final class ElasticPool implements Executor {
   private void scheduleRetry() {
     if (!closed && retryScheduled.compareAndSet(false, true)) {
       try {
-        var unused = timer.schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = timer.schedule(this::retry, Backoff.BUSY.millis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException stopping) {
         ChildLog.LOG.trace("a stopping node requests no more threads", stopping);
       }

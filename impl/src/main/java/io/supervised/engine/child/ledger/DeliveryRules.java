@@ -11,6 +11,7 @@ import io.supervised.QuorumLostException;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.codec.PendingWork;
 import java.time.Duration;
@@ -33,7 +34,6 @@ public record DeliveryRules(
   private static final String TERMINATING = "SUPV04300";
 
   private static final int MAX_NAME = 1_024;
-  private static final int MAX_DOUBLINGS = 27; // 365 days, doubled that often, still fit a long
 
   /** Reports each invalid value as a sentence about the bean. */
   public static DeliveryRules of(Class<?> bean, Consumer<String> definitionErrors) {
@@ -115,8 +115,7 @@ public record DeliveryRules(
   /** Counts a failure, and schedules the next attempt or parks the delivery. */
   public Attempts afterFailure(Attempts before, String cause, boolean mayPark, long now) {
     int failures = before.failures() + 1;
-    long delay = Math.max(
-        backoff, Math.min(maxBackoff, backoff << Math.min(before.failures(), MAX_DOUBLINGS)));
+    long delay = Math.max(backoff, new Backoff(backoff, maxBackoff).after(failures));
     return new Attempts(
         failures,
         mayPark && failures >= maxAttempts ? PendingWork.NEVER : now + delay,

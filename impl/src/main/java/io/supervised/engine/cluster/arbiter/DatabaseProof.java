@@ -4,6 +4,7 @@ import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.peer.Inquiry;
 import io.supervised.engine.cluster.peer.PeerNetwork;
@@ -37,7 +38,7 @@ import java.util.function.IntSupplier;
  */
 public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
 
-  private static final Duration RETRY = Duration.ofMillis(250);
+  private static final Backoff RETRY = Backoff.fixed(250);
   private static final Duration REQUIRED_LIMIT = Duration.ofSeconds(10);
 
   /** After that, the data grid has dropped a frozen node, and the silent address is that of a host that is off. */
@@ -194,7 +195,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
       if (readFailures.isEmpty() && !awaitsSilentNode) {
         return;
       }
-      TimeUnit.MILLISECONDS.sleep(RETRY.toMillis());
+      TimeUnit.MILLISECONDS.sleep(RETRY.millis());
     }
   }
 

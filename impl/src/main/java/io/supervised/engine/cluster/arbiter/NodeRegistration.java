@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.arbiter;
 
 import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.PeerLog;
@@ -24,7 +25,6 @@ import java.util.function.Consumer;
 /** Performs a node's heartbeats on a thread of its own. While the database is slow, only the newest one waits. Thread-safe. */
 public final class NodeRegistration implements AutoCloseable {
 
-  private static final Duration RETRY = Duration.ofMillis(500);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
 
   private final DatabaseDiscovery discovery;
@@ -64,17 +64,18 @@ public final class NodeRegistration implements AutoCloseable {
       try {
         exchange(
             new Heartbeat(row, Epoch.NONE, List.of(), Time.NEVER),
-            Duration.ofNanos(deadline - System.nanoTime()).plus(RETRY));
+            Duration.ofNanos(deadline - System.nanoTime())
+                .plus(Duration.ofMillis(Backoff.OUTAGE.millis())));
         return;
       } catch (InterruptedException stop) {
         Thread.currentThread().interrupt();
         throw PeerLog.LOG.notRegistered(timeout, "the start was interrupted", stop);
       } catch (Exception failed) {
-        if (System.nanoTime() + RETRY.toNanos() - deadline >= 0) {
+        if (System.nanoTime() + Backoff.OUTAGE.nanos() - deadline >= 0) {
           throw PeerLog.LOG.notRegistered(timeout, SqlErrors.describe(failed), failed);
         }
         report(failed);
-        LockSupport.parkNanos(RETRY.toNanos());
+        LockSupport.parkNanos(Backoff.OUTAGE.nanos());
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.cluster.log.ClusterLog;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Can be removed together with {@link MergeStrategy}.
  */
 public final class ConflictResolutionRetrier {
-
-  private static final long RETRY_MILLIS = 500;
 
   private final ClusterTopologyManager topologies;
   private final AtomicReference<@Nullable Resolution> current = new AtomicReference<>();
@@ -132,11 +131,11 @@ public final class ConflictResolutionRetrier {
           && topologies.getStatus() == ClusterManagerStatus.COORDINATOR
           && transport.getMembers().containsAll(topology.getMembers());
       if (!undisturbed) {
-        schedule(RETRY_MILLIS);
+        schedule(Backoff.OUTAGE.millis());
       } else if (failure != null) {
         ClusterLog.LOG.mergeFailed(topology.getMembers(), failure);
         raiseTimeoutTo(2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-        schedule(RETRY_MILLIS);
+        schedule(Backoff.OUTAGE.millis());
       } else {
         onPassCompleted(differing, begun);
       }
@@ -158,7 +157,7 @@ public final class ConflictResolutionRetrier {
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun),
           differing.size());
       if (!differing.isEmpty()) {
-        schedule(before == null ? 0 : RETRY_MILLIS);
+        schedule(before == null ? 0 : Backoff.OUTAGE.millis());
       } else if (current.compareAndSet(this, null)) {
         done.complete(null);
       }

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.tls.HandshakeFailure;
 import io.supervised.engine.core.Address;
@@ -43,7 +44,6 @@ final class LifeSocket {
   static final int MAX_UNIDENTIFIED = 500;
 
   private static final int CLOSE_MILLIS = 1_000;
-  private static final long ACCEPT_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final PeerOptions options;
   private final Supplier<Hello> self;
@@ -125,7 +125,7 @@ final class LifeSocket {
           PeerLog.LOG.notAccepted(failed);
         }
         failing = true;
-        LockSupport.parkNanos(ACCEPT_BACKOFF_NANOS);
+        LockSupport.parkNanos(Backoff.FAILURE.nanos());
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
@@ -19,7 +20,6 @@ final class Peer {
 
   private static final int DISTRUSTED_WARNING_THRESHOLD = 3;
   private static final long LOST_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final long DISTRUSTED_BACKOFF_MILLIS = 1_000;
 
   private final Address address;
   private final PeerOptions options;
@@ -278,7 +278,7 @@ final class Peer {
   /** A member rarely tries a vacant address, because a node that starts there connects by itself. */
   private long backoffMillis(boolean searching) {
     if (lastOutcome == ConnectAttempt.Outcome.DISTRUSTED) {
-      return Math.max(DISTRUSTED_BACKOFF_MILLIS, options.timeoutMillis());
+      return Math.max(Backoff.PERSISTENT.millis(), options.timeoutMillis());
     }
     if (searching) {
       return options.searchMillis();

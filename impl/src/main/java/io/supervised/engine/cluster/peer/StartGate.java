@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.retry.Backoff;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class StartGate {
 
-  private static final Duration RETRY = Duration.ofMillis(20);
+  private static final Backoff RETRY = Backoff.fixed(20);
 
   private StartGate() {}
 
@@ -42,7 +43,7 @@ final class StartGate {
           PeerLog.LOG.gateOccupied(port, timeout);
           return new ServerSocket();
         }
-        LockSupport.parkNanos(RETRY.toNanos());
+        LockSupport.parkNanos(RETRY.nanos());
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.Socket;
@@ -25,7 +26,6 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
   private static final int MAX_CONCURRENT_HANDSHAKES = 500;
 
   private static final int HANDSHAKE_TIMEOUT_MILLIS = 1_000;
-  private static final long ACCEPT_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final BlockingQueue<Socket> authenticated = new LinkedBlockingQueue<>();
   private final Socket closedMarker = new Socket();
@@ -74,7 +74,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
         submitHandshake(super.accept());
       } catch (IOException | RuntimeException | Error failed) {
         TlsLog.LOG.debug("not accepted", failed);
-        LockSupport.parkNanos(ACCEPT_BACKOFF_NANOS);
+        LockSupport.parkNanos(Backoff.FAILURE.nanos());
       }
     }
   }

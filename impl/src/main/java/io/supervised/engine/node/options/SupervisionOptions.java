@@ -3,7 +3,7 @@ package io.supervised.engine.node.options;
 import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.executor.ServerExecutor;
 import io.supervised.engine.child.executor.ThreadKind;
-import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.segment.RestartBackoff;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param memoryLimit the percentage of the heap above which new children are refused
  */
 public record SupervisionOptions(
-    Backoff backoff,
+    RestartBackoff backoff,
     StuckCallLimits stuckCallLimits,
     ThreadKind threads,
     Optional<ServerExecutor> serverExecutor,
@@ -40,7 +40,8 @@ public record SupervisionOptions(
   public static final Duration DEFAULT_REMEMBER_ENDED = Duration.ofMinutes(10);
 
   /** Creates options with the node's own threads and the default limits. */
-  public SupervisionOptions(Backoff backoff, StuckCallLimits stuckCallLimits, ThreadKind threads) {
+  public SupervisionOptions(
+      RestartBackoff backoff, StuckCallLimits stuckCallLimits, ThreadKind threads) {
     this(
         backoff,
         stuckCallLimits,
@@ -60,7 +61,7 @@ public record SupervisionOptions(
   /** The defaults: a call that has been running for 30 s is reported, and continues. */
   public static SupervisionOptions defaults() {
     return new SupervisionOptions(
-        Backoff.DEFAULT,
+        RestartBackoff.DEFAULT,
         new StuckCallLimits(Optional.of(Duration.ofSeconds(30)), Optional.empty()),
         ThreadKind.AUTO);
   }

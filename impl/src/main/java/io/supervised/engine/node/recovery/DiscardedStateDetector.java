@@ -1,6 +1,7 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.ChildInfo;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
@@ -35,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiscardedStateDetector {
 
-  private static final long FIRST_CHECK_MILLIS = 1_000;
-  private static final long MAX_CHECK_INTERVAL_MILLIS = 600_000;
+  private static final Backoff CHECKS = new Backoff(1_000, 600_000);
   private static final int MAX_LOGGED_NAMES = 10;
   private static final long MAX_WATCHED_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
@@ -98,7 +98,7 @@ public final class DiscardedStateDetector {
       watched.putAll(states);
     }
     if (!checkScheduled) {
-      scheduleCheck(FIRST_CHECK_MILLIS);
+      scheduleCheck(CHECKS.millis());
     }
   }
 
@@ -111,7 +111,7 @@ public final class DiscardedStateDetector {
       bytes += state.getValue().length;
     }
     if (states.hasNext()) {
-      timer.after(MAX_CHECK_INTERVAL_MILLIS, () -> {
+      timer.after(CHECKS.maxMillis(), () -> {
         List<String> discarded = new ArrayList<>();
         states.forEachRemaining(
             state -> isReplaced(new AbstractMap.SimpleEntry<>(state), discarded));
@@ -124,7 +124,7 @@ public final class DiscardedStateDetector {
   public void report(Map<String, byte[]> states) {
     synchronized (lost) {
       if (lost.isEmpty() && !states.isEmpty()) { // one log line for all that come meanwhile
-        timer.after(FIRST_CHECK_MILLIS, this::fireLost);
+        timer.after(CHECKS.millis(), this::fireLost);
       }
       lost.putAll(states);
     }
@@ -164,7 +164,7 @@ public final class DiscardedStateDetector {
     List<String> discarded = new ArrayList<>();
     watched.entrySet().removeIf(state -> isReplaced(state, discarded));
     log(discarded);
-    scheduleCheck(Math.min(2 * waited, MAX_CHECK_INTERVAL_MILLIS));
+    scheduleCheck(CHECKS.following(waited));
   }
 
   private static void log(List<String> discarded) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.segment.OperationLog;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe and non-blocking.
  */
 public final class PartitionSnapshot {
-
-  private static final long RETRY_MILLIS = 500;
 
   private final Supplier<Map<String, byte[]>> stateReader;
   private final boolean fullyReplicated;
@@ -69,7 +68,7 @@ public final class PartitionSnapshot {
       }
     } catch (RuntimeException unreadable) { // a splitting grid is soon readable again
       OperationLog.LOG.debug("states not read", unreadable);
-      timer.after(RETRY_MILLIS, () -> capture(loss));
+      timer.after(Backoff.OUTAGE.millis(), () -> capture(loss));
     }
   }
 

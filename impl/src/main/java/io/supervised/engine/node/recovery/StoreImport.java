@@ -1,5 +1,6 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.node.log.EngineLog;
@@ -26,8 +27,6 @@ import java.util.function.IntSupplier;
 
 /** Replicates the stored entries of a starting node, batch by batch. The time limit applies to each batch. Not thread-safe. */
 final class StoreImport {
-
-  private static final long RETRY_MILLIS = 100;
 
   /** A larger import writes in bulk, and waits for the imports of the other nodes. */
   private static final int MANY_ENTRIES = 2_000;
@@ -237,7 +236,7 @@ final class StoreImport {
       if (System.nanoTime() - start > timeout.toNanos()) {
         throw EngineLog.LOG.notRestored(node, missing.size(), timeout);
       }
-      Thread.sleep(RETRY_MILLIS);
+      Thread.sleep(Backoff.FAILURE.millis());
       missing = restorer.repair(missing);
     }
   }
@@ -262,7 +261,7 @@ final class StoreImport {
   private boolean awaitWhile(BooleanSupplier busy) throws InterruptedException {
     BooleanSupplier patient = patience();
     while (busy.getAsBoolean() && patient.getAsBoolean()) {
-      Thread.sleep(RETRY_MILLIS);
+      Thread.sleep(Backoff.FAILURE.millis());
     }
     return patient.getAsBoolean();
   }

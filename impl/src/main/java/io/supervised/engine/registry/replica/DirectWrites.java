@@ -3,6 +3,7 @@ package io.supervised.engine.registry.replica;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -47,7 +48,6 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private static final int MIN_DELTA_BYTES = 4_096;
 
   private static final long SWEEP_MILLIS = 1_000;
-  private static final long REMOVAL_RETRY_MILLIS = 200;
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Short.BYTES + Integer.BYTES;
 
   private static final int WHOLE = 1;
@@ -235,7 +235,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   public void remove(String key, byte[] entry, Outcome outcome) {
     beginRemoval(key, entry, reply -> {
       if (reply == REFUSED && replica != null) {
-        scheduler.after(REMOVAL_RETRY_MILLIS, () -> remove(key, entry, outcome));
+        scheduler.after(Backoff.HOUSEKEEPING.millis(), () -> remove(key, entry, outcome));
       } else {
         outcome.ended(reply == CONFIRMED);
       }

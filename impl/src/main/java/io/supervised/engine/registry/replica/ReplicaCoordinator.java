@@ -2,6 +2,7 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.GridView;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs a {@link ReplicaRound} for each view and epoch while this node is the leader, and when an operator accepts a loss. Thread-safe. */
 final class ReplicaCoordinator {
 
-  private static final long RETRY_MILLIS = 20;
   private static final long IDLE_MILLIS = 100;
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final Duration ACCEPT_TIMEOUT = Duration.ofSeconds(20);
@@ -68,7 +68,7 @@ final class ReplicaCoordinator {
           RegistryLog.REPLICA_LOG.debug("round failed", failed);
         }
         if (responsible) {
-          local.awaitChange(busy ? RETRY_MILLIS : IDLE_MILLIS);
+          local.awaitChange(busy ? Backoff.TOPOLOGY.millis() : IDLE_MILLIS);
         } else {
           needed.acquire();
         }

@@ -7,7 +7,6 @@ import io.supervised.engine.registry.store.backend.EntryLookup;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,6 @@ import java.util.function.Predicate;
  * detects a second cluster: it leaves rows that are newer than anything in this cluster's registry. Thread-safe.
  */
 final class IsolatedWrites {
-
-  private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
   private record Failed(EntryChange change, StoreBackoff retries) {}
 
@@ -101,7 +98,8 @@ final class IsolatedWrites {
 
   private void failed(EntryChange change, Runnable report) {
     Failed last = failed.get(change.key());
-    StoreBackoff retries = last == null ? new StoreBackoff(MAX_DELAY) : last.retries();
+    StoreBackoff retries =
+        last == null ? new StoreBackoff(StoreBackoff.ISOLATED_WRITE) : last.retries();
     retries.failed();
     failed.put(change.key(), new Failed(change, retries));
     if (retries.isPersistent()) {

@@ -8,7 +8,6 @@ import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.LocalEntries;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +35,7 @@ final class StoreSynchronizer {
   private final StoreStatus status;
   private final LocalEntries all;
   private final Set<LocalEntries> requested = ConcurrentHashMap.newKeySet();
-  private final StoreBackoff retries = new StoreBackoff(Duration.ofSeconds(10));
+  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.SYNCHRONIZATION);
   private final AtomicBoolean repairDue = new AtomicBoolean();
 
   // confined to the caller of watch

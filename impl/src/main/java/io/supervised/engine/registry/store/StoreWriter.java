@@ -43,7 +43,6 @@ final class StoreWriter implements CommitTargets.Storage {
   private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000 - TICK_MILLIS);
 
   private static final int PERIODIC_TASKS = 6;
-  private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
   private static final int AVERAGED_BATCHES = 8;
@@ -67,7 +66,7 @@ final class StoreWriter implements CommitTargets.Storage {
   private final StoreSynchronizer synchronizer;
   private final Thread thread;
   private final ScheduledExecutorService maintenance;
-  private final StoreBackoff retries = new StoreBackoff(MAX_RETRY_DELAY);
+  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.WRITE);
 
   /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds only the versions, since entries can be large. */
   private final Map<String, byte[]> recent = LruMap.withCapacity(RECENT_KEYS);

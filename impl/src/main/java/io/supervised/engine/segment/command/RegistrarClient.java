@@ -8,6 +8,7 @@ import io.supervised.StateUnavailableException;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallOptions;
@@ -27,8 +28,6 @@ import java.util.function.Predicate;
  * safe because it carries the id of its operation.
  */
 public final class RegistrarClient {
-
-  private static final long RETRY_MILLIS = 10;
 
   private final StubClass<Registrar> registrar;
   private final ChildReference.RouterProvider calls;
@@ -163,7 +162,7 @@ public final class RegistrarClient {
 
     private void retry() {
       inDoubt = true;
-      timer.after(RETRY_MILLIS, this::next);
+      timer.after(Backoff.BUSY.millis(), this::next);
     }
 
     private Throwable toUserException(Throwable failure) {

@@ -9,8 +9,8 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.RestartBackoff;
 import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.group.GroupDependencies;
@@ -104,7 +104,7 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public Backoff backoff() {
+  public RestartBackoff backoff() {
     return host.plan().backoff();
   }
 

@@ -1,10 +1,12 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.Movable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -23,8 +25,7 @@ final class IdleSegmentWaiter {
 
   private static final long POLL_MILLIS = 5;
   private static final Duration LONG_WORK_RECHECK = Duration.ofSeconds(1);
-  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-  private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+  private static final Backoff RETRY = new Backoff(1_000, 60_000);
 
   /** The request is repeated within this time for as long as the move is wanted. */
   private static final Duration REQUEST_EXPIRY = Duration.ofSeconds(30);
@@ -40,7 +41,7 @@ final class IdleSegmentWaiter {
   private long firstAsked;
   private long lastAsked;
   private long notBefore;
-  private Duration backoff = INITIAL_BACKOFF;
+  private int failures;
 
   /**
    * Creates a waiter without a pending request.
@@ -74,7 +75,7 @@ final class IdleSegmentWaiter {
     long now = clock.getAsLong();
     if (now - lastAsked >= REQUEST_EXPIRY.toNanos()) {
       firstAsked = now;
-      backoff = INITIAL_BACKOFF;
+      failures = 0;
     }
     lastAsked = now;
     if (attempting || now - notBefore < 0) {
@@ -106,10 +107,8 @@ final class IdleSegmentWaiter {
     } else if (clock.getAsLong() - since < SHORT_WORK.toNanos()) {
       after(POLL_MILLIS, attempt, () -> hold(attempt, since, onIdle));
     } else {
-      notBefore = clock.getAsLong() + backoff.toNanos(); // against calls that wait for each other
-      backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0
-          ? backoff.multipliedBy(2)
-          : MAX_BACKOFF;
+      long backoff = TimeUnit.MILLISECONDS.toNanos(RETRY.after(++failures));
+      notBefore = clock.getAsLong() + backoff; // against calls that wait for each other
       resumeChildren();
     }
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.Token;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.core.GridView;
@@ -43,12 +44,7 @@ import java.util.function.Supplier;
  */
 final class RegistryStorage implements SegmentStorage {
 
-  private static final long WRITE_RETRY_MILLIS = 20;
-  private static final long ROW_RETRY_MILLIS = 500;
-  private static final long LOAD_RETRY_MILLIS = 10;
   private static final long AWAIT_REPLICA_MILLIS = 200;
-  private static final long REFRESH_RETRY_MILLIS = 200;
-  private static final long COMPLETE_RETRY_MILLIS = 500;
 
   private final HostedSegment segment;
   private final int number;
@@ -77,7 +73,7 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public void load() {
     if (!host.registry().isOpen()) {
-      host.threads().after(LOAD_RETRY_MILLIS, this::load); // the node is about to join
+      host.threads().after(Backoff.BUSY.millis(), this::load); // the node is about to join
       return;
     }
     Token opening = segment.requireOpenToken();
@@ -116,7 +112,7 @@ final class RegistryStorage implements SegmentStorage {
     read(() -> strict ? current(this::resident) : resident(), supervisor::refreshed, failed -> {
       SegmentLog.LOG.debugf(failed, "segment %d not read again", number);
       if (strict && supervisor.isOpen()) {
-        host.threads().after(REFRESH_RETRY_MILLIS, this::refresh);
+        host.threads().after(Backoff.HOUSEKEEPING.millis(), this::refresh);
       }
     });
   }
@@ -161,7 +157,7 @@ final class RegistryStorage implements SegmentStorage {
   private void completeLater() {
     if (!completing) {
       completing = true;
-      host.threads().after(COMPLETE_RETRY_MILLIS, () -> {
+      host.threads().after(Backoff.OUTAGE.millis(), () -> {
         completing = false;
         if (segment.supervisor().isOpen()) {
           read(
@@ -364,7 +360,7 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void retryLater(String child) {
-    host.threads().after(WRITE_RETRY_MILLIS, () -> segment.supervisor().retryWrite(child));
+    host.threads().after(Backoff.TOPOLOGY.millis(), () -> segment.supervisor().retryWrite(child));
   }
 
   @Override
@@ -387,7 +383,7 @@ final class RegistryStorage implements SegmentStorage {
           if (replicated) {
             send(Handover.of(child, number, next), to, arrived);
           } else {
-            host.threads().after(ROW_RETRY_MILLIS, () -> arrived.accept(false));
+            host.threads().after(Backoff.OUTAGE.millis(), () -> arrived.accept(false));
           }
         });
   }

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.Token;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.registry.Version;
@@ -11,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * such a state, which must win for as long as the child has not changed the one that it restored. Thread-safe.
  */
 final class RestoredStates {
-  private static final long RETRY_MILLIS = 500;
 
   private final boolean hasLocalStore;
   private final ChildHost children;
@@ -42,7 +42,7 @@ final class RestoredStates {
             return true;
           },
           done -> {},
-          failed -> threads.after(RETRY_MILLIS, this::reloadOutdated));
+          failed -> threads.after(Backoff.OUTAGE.millis(), this::reloadOutdated));
     }
   }
 }

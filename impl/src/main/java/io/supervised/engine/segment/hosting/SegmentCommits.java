@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.SerialExecutor;
 import io.supervised.engine.core.GridView;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes the states of this node's segments to the {@link Committer}, and returns the outcome of each write to its segment. Thread-safe. */
 final class SegmentCommits implements WriteListener {
-
-  private static final long RETRY_MILLIS = 20;
 
   private final Committer committer;
   private final SegmentThreads threads;
@@ -66,7 +65,7 @@ final class SegmentCommits implements WriteListener {
 
       @Override
       public void later(Runnable retry) {
-        threads.after(RETRY_MILLIS, retry);
+        threads.after(Backoff.TOPOLOGY.millis(), retry);
       }
 
       @Override

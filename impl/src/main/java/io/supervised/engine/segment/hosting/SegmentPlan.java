@@ -9,8 +9,8 @@ import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.store.table.TransactionalRows;
-import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.RestartBackoff;
 import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.segment.group.ChildGroups;
@@ -56,7 +56,7 @@ public record SegmentPlan(
     Predicate<StoredSpec> canRunHere,
     Function<byte[], List<Object>> arguments,
     BiFunction<StoredSpec, StoredSpec, Optional<String>> difference,
-    Backoff backoff,
+    RestartBackoff backoff,
     Duration tombstoneRetention,
     Duration stopTimeout,
     int maxQueuedCommands,

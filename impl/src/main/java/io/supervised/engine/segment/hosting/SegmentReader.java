@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
 
 /** Maps names to their segments and registry keys, and reads the registry entries of a segment. Thread-safe. */
 final class SegmentReader {
-  private static final long PURGE_RETRY_MILLIS = 200;
 
   private final SegmentPlan plan;
   private final ChildRegistry registry;
@@ -260,7 +260,7 @@ final class SegmentReader {
           () -> registry.purge(keys, horizon),
           skipped -> {
             if (!skipped.isEmpty()) {
-              threads.after(PURGE_RETRY_MILLIS, () -> purgeKeys(skipped, horizon));
+              threads.after(Backoff.HOUSEKEEPING.millis(), () -> purgeKeys(skipped, horizon));
             }
           },
           failed -> SegmentLog.LOG.debugf(failed, "%d names are not purged", keys.size()));

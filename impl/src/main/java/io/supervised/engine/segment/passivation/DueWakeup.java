@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.passivation;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
@@ -44,7 +44,6 @@ public final class DueWakeup {
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
   private static final int MAX_IN_FLIGHT = 256;
-  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final OnDemandChildren children;
   private final SegmentHost segments;
@@ -249,7 +248,7 @@ public final class DueWakeup {
   }
 
   private boolean mayRetry(String child) {
-    if (System.nanoTime() - period > RETRY_NANOS) {
+    if (System.nanoTime() - period > Backoff.WAKE_UP.nanos()) {
       period = System.nanoTime();
       retried.clear();
     }

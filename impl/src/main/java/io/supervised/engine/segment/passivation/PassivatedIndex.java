@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.passivation;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.hosting.HostedSegment;
@@ -23,7 +24,6 @@ import java.util.function.BiFunction;
 final class PassivatedIndex implements PassivationListener {
 
   private static final int MAX_PARKED = 100;
-  private static final long RETRY_MILLIS = 500;
   private static final long START_OVER_MILLIS = 5_000;
 
   private final HostedSegment segment;
@@ -93,7 +93,7 @@ final class PassivatedIndex implements PassivationListener {
     if (postponed.size() >= DueTimes.CAPACITY / 4) {
       startOverLater();
     } else if (postponed.add(child)) {
-      threads.after(RETRY_MILLIS, () -> {
+      threads.after(Backoff.OUTAGE.millis(), () -> {
         postponed.remove(child);
         add(new Due(Instant.MIN, child));
       });

@@ -1,23 +1,30 @@
 package io.supervised.engine.registry.store.backend;
 
-import io.supervised.engine.core.ExponentialDelay;
-import java.time.Duration;
+import io.supervised.engine.base.retry.Backoff;
 import java.util.concurrent.TimeUnit;
 
 /** Consecutive failures of one operation. The first retry is immediate, and later ones back off exponentially. Not thread-safe. */
 public final class StoreBackoff {
 
+  public static final Backoff WRITE = upTo(2_000);
+  public static final Backoff ISOLATED_WRITE = upTo(10_000);
+  public static final Backoff SYNCHRONIZATION = upTo(10_000);
+  public static final Backoff MIGRATION = upTo(30_000);
+  public static final Backoff INDEXING = upTo(60_000);
+
   /** Fewer failures are not reported: a pool may hand out a few broken connections. */
   private static final int PERSISTENT = 4;
 
-  private static final long FIRST_DELAY_MILLIS = 50;
-
-  private final ExponentialDelay delay;
+  private final Backoff delay;
   private int failures;
   private long due = System.nanoTime();
 
-  public StoreBackoff(Duration maxDelay) {
-    this.delay = new ExponentialDelay(FIRST_DELAY_MILLIS, maxDelay.toMillis());
+  public StoreBackoff(Backoff delay) {
+    this.delay = delay;
+  }
+
+  private static Backoff upTo(long maxMillis) {
+    return new Backoff(50, maxMillis);
   }
 
   public void failed() {

@@ -68,7 +68,7 @@ public final class IndexTable {
   private volatile boolean wanted;
 
   // confined to the caller of buildIfDue
-  private final StoreBackoff retries = new StoreBackoff(Duration.ofMinutes(1));
+  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.INDEXING);
   private long nextCheck = System.nanoTime();
   private boolean statesIndexed;
 

@@ -11,7 +11,6 @@ import io.supervised.engine.registry.store.table.IndexSql.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,7 +53,7 @@ final class SummaryWriter {
 
   private final EntryTable table;
   private final Collection<IndexedType> types;
-  private final StoreBackoff retries = new StoreBackoff(Duration.ofMinutes(1));
+  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.INDEXING);
 
   /** The consecutive failures of {@link #writeNext}. */
   private final Map<IndexedType, Integer> failures = new ConcurrentHashMap<>();

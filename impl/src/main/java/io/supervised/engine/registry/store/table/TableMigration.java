@@ -41,7 +41,7 @@ final class TableMigration {
   private final EntryTable table;
   private final TransactionRunner transactions;
   private final Duration settling;
-  private final StoreBackoff retries = new StoreBackoff(Duration.ofSeconds(30));
+  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.MIGRATION);
   private volatile boolean complete;
   private volatile boolean marked;
 

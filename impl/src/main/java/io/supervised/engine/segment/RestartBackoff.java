@@ -1,6 +1,6 @@
 package io.supervised.engine.segment;
 
-import io.supervised.engine.core.ExponentialDelay;
+import io.supervised.engine.base.retry.Backoff;
 import java.time.Duration;
 
 /**
@@ -8,20 +8,21 @@ import java.time.Duration;
  * consecutive end, up to the maximum. Half of it is random (jitter), so that children that crashed together do not
  * restart together.
  */
-public record Backoff(Duration initial, Duration max) {
+public record RestartBackoff(Duration initial, Duration max) {
 
   private static final Duration MIN_DELAY = Duration.ofMillis(1);
 
   /** From 100 ms to 10 s. */
-  public static final Backoff DEFAULT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
+  public static final RestartBackoff DEFAULT =
+      new RestartBackoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
   /**
    * The backoff after crashes that callers may have caused. Other calls are waiting, so its maximum delay is a quarter
    * of this backoff's initial one.
    */
-  Backoff afterCalls() {
+  RestartBackoff afterCalls() {
     Duration limit = initial.dividedBy(4);
-    return new Backoff(MIN_DELAY, limit.compareTo(MIN_DELAY) > 0 ? limit : MIN_DELAY);
+    return new RestartBackoff(MIN_DELAY, limit.compareTo(MIN_DELAY) > 0 ? limit : MIN_DELAY);
   }
 
   /** The number of consecutive ends; an activation that outlasts the maximum delay resets it. */
@@ -39,7 +40,7 @@ public record Backoff(Duration initial, Duration max) {
     return Duration.ofMillis(Math.round(delay().after(ends) * (1 + random) / 2));
   }
 
-  private ExponentialDelay delay() {
-    return new ExponentialDelay(initial.toMillis(), max.toMillis());
+  private Backoff delay() {
+    return new Backoff(initial.toMillis(), max.toMillis());
   }
 }
