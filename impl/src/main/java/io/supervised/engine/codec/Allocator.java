@@ -34,7 +34,7 @@ public final class Allocator {
     if (known == null) {
       // By reflection, because javac warns of each mention.
       Class<?> factory = Class.forName("sun.reflect.ReflectionFactory", true, null);
-      Class<?> base = StateSerialization.hierarchy(type).stream()
+      Class<?> base = ClassLayout.hierarchy(type).stream()
           .filter(at ->
               Serializable.class.isAssignableFrom(type) && !Serializable.class.isAssignableFrom(at))
           .findFirst()

@@ -17,11 +17,11 @@ import java.util.TreeSet;
  * Handles JDK collection views whose classes an application cannot name, such as the results of {@code keySet()},
  * {@code subList()} or {@code Map.entry}. Most are not serializable, so a plain copy is serialized instead.
  */
-final class CollectionViews {
+public final class CollectionViews {
 
   private CollectionViews() {}
 
-  static boolean isView(Object object) {
+  public static boolean isView(Object object) {
     Class<?> type = object.getClass();
     return (object instanceof Collection<?>
             || object instanceof Map<?, ?>

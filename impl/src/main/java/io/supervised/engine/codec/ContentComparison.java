@@ -61,8 +61,7 @@ final class ContentComparison {
       return !entered.add(given) || sameContent(given, content(given), kept, depth);
     } else if (given instanceof Optional<?> optional && kept instanceof Optional<?> other) {
       return same(optional.orElse(null), other.orElse(null), depth + 1);
-    } else if (given.getClass() == kept.getClass()
-        && StateSerialization.isByField(given.getClass())) {
+    } else if (given.getClass() == kept.getClass() && ClassLayout.isByField(given.getClass())) {
       return !entered.add(given) || sameFields(given, kept, depth) || isEqual(given, kept);
     } else if (given.getClass().isArray() || given instanceof Enum) {
       return Objects.deepEquals(given, kept);
@@ -71,7 +70,7 @@ final class ContentComparison {
   }
 
   private boolean sameFields(Object given, Object kept, int depth) {
-    return StateSerialization.storedFields(given.getClass()).stream()
+    return ClassLayout.storedFields(given.getClass()).stream()
         .filter(Field::trySetAccessible)
         .allMatch(field ->
             same(ObjectPath.valueOf(field, given), ObjectPath.valueOf(field, kept), depth + 1));

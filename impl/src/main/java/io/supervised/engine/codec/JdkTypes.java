@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The classes of the JDK that calls may use without naming them: values, collections in common use, exceptions. */
-final class JdkTypes {
+public final class JdkTypes {
   /* Included: classes that only hold data and have no side effects when deserialized, and their serial proxies.
    * Excluded: URL, whose hash code resolves host names; Collections.nCopies, which expands a few bytes to any number
    *           of elements; classes that an application can name in a signature if it needs them.
@@ -86,7 +86,7 @@ final class JdkTypes {
   }
 
   /** Whether a class belongs to the JDK, so that its fields are not the application's concern. */
-  static boolean isJdkClass(Class<?> type) {
+  public static boolean isJdkClass(Class<?> type) {
     String module = type.getModule().getName();
     return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
   }

@@ -25,7 +25,7 @@ final class PlainType {
 
   private PlainType(Class<?> type) {
     this.type = type;
-    this.fields = StateSerialization.storedFields(type);
+    this.fields = ClassLayout.storedFields(type);
     fields.forEach(field -> field.setAccessible(true));
     this.shape = new RecordShape(type, fields.stream().map(this::name).toArray(String[]::new));
     this.constructor = Allocator.defaultConstructor(type);
@@ -36,8 +36,8 @@ final class PlainType {
     return !type.isRecord()
         && !Modifier.isAbstract(type.getModifiers())
         && !Serializable.class.isAssignableFrom(type)
-        && StateSerialization.isPlain(type)
-        && StateSerialization.storedFields(type).stream().allMatch(Field::trySetAccessible);
+        && ClassLayout.isPlain(type)
+        && ClassLayout.storedFields(type).stream().allMatch(Field::trySetAccessible);
   }
 
   /** The model of a class that this one {@link #covers}. */

@@ -37,7 +37,7 @@ public final class RecordCheck {
   }
 
   private RecordCheck(Class<?> type) {
-    fields = StateSerialization.storedFields(type);
+    fields = ClassLayout.storedFields(type);
     try {
       constructor =
           type.getDeclaredConstructor(fields.stream().map(Field::getType).toArray(Class<?>[]::new));

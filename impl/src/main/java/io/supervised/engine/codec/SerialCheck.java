@@ -197,7 +197,7 @@ final class SerialCheck {
     } else if (object instanceof AtomicReference<?> reference) {
       parts.add(reference.get());
     }
-    List<Class<?>> classes = new ArrayList<>(StateSerialization.hierarchy(object.getClass()));
+    List<Class<?>> classes = new ArrayList<>(ClassLayout.hierarchy(object.getClass()));
     Collections.reverse(classes);
     for (Class<?> type : classes) {
       Stream<Field> fields = fields(type).filter(field -> !field.getType().isPrimitive());
@@ -221,7 +221,7 @@ final class SerialCheck {
     Class<?> parent = type.getSuperclass();
     return parent == null || JdkTypes.isJdkClass(parent)
         ? List.of()
-        : StateSerialization.hierarchy(parent).stream()
+        : ClassLayout.hierarchy(parent).stream()
             .filter(at -> !Serializable.class.isAssignableFrom(at) && !JdkTypes.isJdkClass(at))
             .toList();
   }
@@ -258,6 +258,6 @@ final class SerialCheck {
     }
     return (JdkTypes.isJdkClass(one.getClass()) || one.getClass().isArray())
         ? one.toString().equals(other.toString())
-        : sameFields(StateSerialization.hierarchy(one.getClass()), one, other, level + 1);
+        : sameFields(ClassLayout.hierarchy(one.getClass()), one, other, level + 1);
   }
 }

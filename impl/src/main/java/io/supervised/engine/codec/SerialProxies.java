@@ -37,8 +37,7 @@ final class SerialProxies {
 
   private static boolean declares(Class<?> type, Set<String> members) {
     try {
-      return Serializable.class.isAssignableFrom(type)
-          && StateSerialization.declaresAny(type, members);
+      return Serializable.class.isAssignableFrom(type) && ClassLayout.declaresAny(type, members);
     } catch (LinkageError optionalDependency) {
       return false;
     }

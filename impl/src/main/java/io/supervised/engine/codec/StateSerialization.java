@@ -5,26 +5,14 @@ import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.adapter.Adapters;
-import java.io.Serializable;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a {@link Codec} that the state format builds on: the allow-list, child references and Java serialization. Thread-safe. */
 public record StateSerialization(Codec codec) {
-  private static final Set<String> SERIAL_MEMBERS = Set.of(
-      "writeObject",
-      "readObject",
-      "writeReplace",
-      "readResolve",
-      "writeExternal",
-      "serialPersistentFields");
 
   /** The codec of this record uses Java serialization alone, which is what stored frames hold. */
   public StateSerialization {
@@ -40,77 +28,6 @@ public record StateSerialization(Codec codec) {
   /** The classes that the state and the methods of a bean name, directly or through fields. */
   public static Set<Class<?>> classesOf(Class<?> bean) {
     return SignatureClosure.of(List.of(bean));
-  }
-
-  public static boolean isJdk(Class<?> type) {
-    return JdkTypes.isJdkClass(type);
-  }
-
-  /** Whether all fields of a class are the application's own, and none is an enclosing instance or a captured variable. */
-  public static boolean isPlain(Class<?> type) {
-    return !isJdk(type)
-        && !type.isHidden()
-        && hierarchy(type).stream()
-            .allMatch(at -> !isJdk(at)
-                && Stream.of(at.getDeclaredFields())
-                    .filter(SignatureClosure::isSerialized)
-                    .noneMatch(Field::isSynthetic));
-  }
-
-  /** Whether the objects of a class are stored by field. */
-  public static boolean isByField(Class<?> type) {
-    return isPlain(type) && !hasCustomForm(type);
-  }
-
-  static boolean hasCustomForm(Class<?> type) {
-    return Serializable.class.isAssignableFrom(type)
-        && hierarchy(type).stream().anyMatch(at -> declaresAny(at, SERIAL_MEMBERS));
-  }
-
-  static boolean declaresAny(Class<?> type, Set<String> members) {
-    return Stream.concat(
-            Stream.of(type.getDeclaredMethods()).map(Method::getName),
-            Stream.of(type.getDeclaredFields()).map(Field::getName))
-        .anyMatch(members::contains);
-  }
-
-  /** The fields that hold the value of an object: those of the class itself come first, then those of each superclass. */
-  public static List<Field> storedFields(Class<?> type) {
-    List<Field> fields = hierarchy(type).stream()
-        .filter(at -> !isJdk(at))
-        .flatMap(at -> Stream.of(at.getDeclaredFields()))
-        .filter(SignatureClosure::isSerialized)
-        .toList();
-    return type.isRecord()
-        ? Stream.of(type.getRecordComponents())
-            .flatMap(component ->
-                fields.stream().filter(field -> field.getName().equals(component.getName())))
-            .toList()
-        : fields;
-  }
-
-  /** The transient instance fields that the source of a class and its superclasses declares. */
-  public static List<Field> transientFields(Class<?> type) {
-    return hierarchy(type).stream()
-        .flatMap(at -> Stream.of(at.getDeclaredFields()))
-        .filter(field -> Modifier.isTransient(field.getModifiers())
-            && !Modifier.isStatic(field.getModifiers())
-            && !field.isSynthetic())
-        .toList();
-  }
-
-  /** Whether an object is a view such as {@code keySet()}, which is stored as a copy. */
-  public static boolean isView(Object object) {
-    return CollectionViews.isView(object);
-  }
-
-  /** A class and its superclasses, without {@code Object} and {@code Record}. */
-  public static List<Class<?>> hierarchy(Class<?> type) {
-    return Stream.<Class<?>>iterate(
-            type,
-            at -> at != null && at != Object.class && at != Record.class,
-            Class::getSuperclass)
-        .toList();
   }
 
   /** A plain copy of a view such as {@code keySet()}; null for any other object. */

@@ -147,23 +147,23 @@ public final class StateTypeCheck {
       checkJdk(type, path);
     } else if (Modifier.isAbstract(type.getModifiers())) {
       checkAbstract(type, path);
-    } else if (StateSerialization.isByField(type)) {
+    } else if (ClassLayout.isByField(type)) {
       checkFields(type, path);
     } else if (!Serializable.class.isAssignableFrom(type)) {
       warn(
           path,
           type,
           "which is an inner class or extends a class of the JDK, and is not Serializable. Make it a static class that holds the data in its own fields, or add a ValueAdapter bean");
-    } else if (!StateSerialization.hasCustomForm(type)) {
+    } else if (!ClassLayout.hasCustomForm(type)) {
       checkFields(type, path);
     }
   }
 
   private void checkFields(Class<?> type, String path) {
-    if (StateSerialization.isByField(type)
+    if (ClassLayout.isByField(type)
         && Stream.of(type.getDeclaredConstructors())
             .noneMatch(each -> each.getParameterCount() == 0)) {
-      StateSerialization.transientFields(type).stream()
+      ClassLayout.transientFields(type).stream()
           .filter(field -> !field.getType().isPrimitive())
           .findFirst()
           .ifPresent(

@@ -73,7 +73,7 @@ class StoredValueInput extends ValueInput {
       return local != null
               && local.getSerialVersionUID() != stored.getSerialVersionUID()
               && Arrays.toString(local.getFields()).equals(Arrays.toString(stored.getFields()))
-              && !StateSerialization.declaresAny(type, WRITERS)
+              && !ClassLayout.declaresAny(type, WRITERS)
               && Stream.of(type.getDeclaredFields())
                   .noneMatch(field -> field.getName().equals("serialVersionUID"))
           ? local
@@ -104,7 +104,7 @@ class StoredValueInput extends ValueInput {
 
   /** A class with a custom serial form may convert its former fields itself. */
   boolean reportsChangesOf(Class<?> type) {
-    return !StateSerialization.hasCustomForm(type);
+    return !ClassLayout.hasCustomForm(type);
   }
 
   private static List<String> names(ObjectStreamClass description) {

@@ -75,7 +75,7 @@ class ValueOutput extends ObjectOutputStream {
     Adapter adapter = context.adapterInStream(object);
     if (adapter != null) {
       collectAdapted(surrogate(adapter, object).form(), seen, objects);
-      if (StateSerialization.hasCustomForm(object.getClass())) {
+      if (ClassLayout.hasCustomForm(object.getClass())) {
         objects.add(object);
       }
     } else if (CollectionViews.isView(object)
@@ -166,7 +166,7 @@ class ValueOutput extends ObjectOutputStream {
     OptionalSurrogate surrogate = OptionalSurrogate.of(object);
     if (surrogate == null) {
       throw firstFailure.report(
-          StateSerialization.isPlain(type) ? Kind.PLAIN : Kind.NOT_SERIALIZABLE,
+          ClassLayout.isPlain(type) ? Kind.PLAIN : Kind.NOT_SERIALIZABLE,
           type.getTypeName(),
           candidate -> candidate == object);
     }

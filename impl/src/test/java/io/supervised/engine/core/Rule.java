@@ -42,11 +42,11 @@ record Rule(String against, Path file, int start, int end, List<String> parts) {
   private static final Set<Kind> JOINING =
       Set.of(Kind.CONDITIONAL_AND, Kind.CONDITIONAL_OR, Kind.CONDITIONAL_EXPRESSION);
 
-  /** All rules in the files of a folder, from the end of each file, so that replacing one does not shift the next. */
+  /** All rules in the files below a folder, from the end of each file, so that replacing one does not shift the next. */
   static List<Rule> in(Path folder) throws IOException {
     List<Rule> rules = new ArrayList<>();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    try (Stream<Path> files = Files.list(folder);
+    try (Stream<Path> files = Files.walk(folder);
         StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
       List<Path> sources =
           files.filter(file -> file.toString().endsWith(".java")).toList();

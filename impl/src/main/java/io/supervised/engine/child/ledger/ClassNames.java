@@ -1,6 +1,7 @@
 package io.supervised.engine.child.ledger;
 
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.tree.Name;
@@ -14,7 +15,7 @@ final class ClassNames {
 
   ClassNames(Class<?> bean) {
     StateSerialization.classesOf(bean).stream()
-        .filter(type -> !StateSerialization.isJdk(type))
+        .filter(type -> !JdkTypes.isJdkClass(type))
         .collect(Collectors.groupingBy(
             type -> CallFingerprint.original(BeanSchema.name(type.getName(), type))))
         .forEach((simple, types) -> types.forEach(type -> stable.put(

@@ -1,6 +1,6 @@
 package io.supervised.engine.child.ledger;
 
-import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.ClassLayout;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
@@ -76,7 +76,7 @@ final class ExactFingerprint extends CallFingerprint {
   }
 
   private static Map<String, Field> fieldsOf(Class<?> type) {
-    return StateSerialization.hierarchy(type).stream()
+    return ClassLayout.hierarchy(type).stream()
         .flatMap(each -> Stream.of(each.getDeclaredFields()))
         .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
         .collect(Collectors.toMap(Field::getName, field -> field, (own, shadowed) -> own));

@@ -3,7 +3,7 @@ package io.supervised.engine.child.state;
 import io.supervised.Migration;
 import io.supervised.Supervised;
 import io.supervised.engine.base.stub.BeanAnnotations;
-import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.ClassLayout;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.mapping.PlainTree;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -26,7 +26,7 @@ record MigrationMethod(Method method) {
   }
 
   private static List<Method> annotated(Class<?> bean) {
-    return StateSerialization.hierarchy(bean).stream()
+    return ClassLayout.hierarchy(bean).stream()
         .flatMap(type -> Stream.of(type.getDeclaredMethods()))
         .filter(method -> method.isAnnotationPresent(Migration.class))
         .toList();

@@ -1,6 +1,6 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.ClassLayout;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public record OwnInstance(StateOwner owner, @Nullable Object snapshot, boolean m
   }
 
   private static boolean overridesHashCode(Class<?> type) {
-    return StateSerialization.hierarchy(type).stream()
+    return ClassLayout.hierarchy(type).stream()
         .filter(each -> !each.isSynthetic()) // the container's subclass for interceptors
         .flatMap(each -> Stream.of(each.getDeclaredMethods()))
         .anyMatch(method -> method.getName().equals("hashCode") && method.getParameterCount() == 0);

@@ -3,6 +3,8 @@ package io.supervised.engine.codec.mapping;
 import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.Secret;
+import io.supervised.engine.codec.ClassLayout;
+import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
@@ -41,7 +43,7 @@ public final class BeanSchema {
     this.root = root;
     this.types = types;
     this.classes = StateSerialization.classesOf(bean).stream()
-        .filter(type -> !StateSerialization.isJdk(type))
+        .filter(type -> !JdkTypes.isJdkClass(type))
         .sorted(Comparator.comparing(Class::getName))
         .toList();
   }
@@ -168,7 +170,7 @@ public final class BeanSchema {
 
   private Stream<Field> allFields() {
     return Stream.concat(
-            StateSerialization.hierarchy(bean).stream()
+            ClassLayout.hierarchy(bean).stream()
                 .flatMap(BeanSchema::declaredFields)
                 .filter(field -> field.isAnnotationPresent(Keep.class)),
             classes.stream().flatMap(BeanSchema::declaredFields))

@@ -3,8 +3,9 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.Allocator;
+import io.supervised.engine.codec.ClassLayout;
+import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.RecordCheck;
-import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
@@ -46,16 +47,16 @@ final class ClassModel {
   /** With {@code stored}, the shape records the initial collections, so that a later release can detect that it has changed them. */
   ClassModel(Class<?> type, boolean stored) {
     this.type = type;
-    this.fields = type.isEnum() ? List.of() : StateSerialization.storedFields(type);
+    this.fields = type.isEnum() ? List.of() : ClassLayout.storedFields(type);
     this.allocator = new Allocator(type);
     this.serialFields = (int) fields.stream()
         .filter(field -> isSerializable(field.getDeclaringClass()) == isSerializable(type))
         .count();
     boolean byField =
-        StateSerialization.isByField(type) && fields.stream().allMatch(Field::trySetAccessible);
+        ClassLayout.isByField(type) && fields.stream().allMatch(Field::trySetAccessible);
     recordCheck = byField && type.isRecord() ? RecordCheck.of(type) : null;
     constructor = byField && !type.isRecord() ? Allocator.defaultConstructor(type) : null;
-    hasTransientFields = byField && !StateSerialization.transientFields(type).isEmpty();
+    hasTransientFields = byField && !ClassLayout.transientFields(type).isEmpty();
     // In a call, a serializable class keeps the rule of Java serialization, on which programs rely.
     unchangeable =
         byField && !hasTransientFields && fields.stream().allMatch(ClassModel::isConstant);
@@ -106,7 +107,7 @@ final class ClassModel {
   }
 
   private List<Name> names(@Nullable Object sample) {
-    boolean inherits = StateSerialization.hierarchy(type).size() > 1;
+    boolean inherits = ClassLayout.hierarchy(type).size() > 1;
     Set<String> taken = new HashSet<>();
     List<Name> names = new ArrayList<>();
     for (Field field : fields) {
@@ -138,7 +139,7 @@ final class ClassModel {
   private static Stream<Class<?>> supertypes(Class<?> type) {
     return Stream.<Class<?>>concat(
             Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-        .filter(parent -> !StateSerialization.isJdk(parent))
+        .filter(parent -> !JdkTypes.isJdkClass(parent))
         .flatMap(parent -> Stream.concat(Stream.of(parent), supertypes(parent)));
   }
 

@@ -1,6 +1,6 @@
 package io.supervised.engine.codec.mapping;
 
-import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.JdkTypes;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ final class LiveViews {
   LiveViews(Set<Object> stored) {
     this.stored = stored;
     for (Object object : stored) {
-      if (!StateSerialization.isJdk(object.getClass())
+      if (!JdkTypes.isJdkClass(object.getClass())
           && !(object instanceof HashMap || object instanceof TreeMap)) {
         continue;
       }

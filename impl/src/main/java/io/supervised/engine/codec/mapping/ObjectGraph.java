@@ -3,8 +3,8 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.CollectionViews;
 import io.supervised.engine.codec.EvolutionLog;
-import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.Fingerprints;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class ObjectGraph {
 
   /** Records that an object is part of the serial form of {@code owner}. */
   void serialized(Object inner, Object owner, FieldPath path) {
-    if (StateSerialization.isView(inner)) {
+    if (CollectionViews.isView(inner)) {
       view(inner, path);
     }
     // Calendars share the tables of their time zone.

@@ -1,6 +1,7 @@
 package io.supervised.engine.codec.mapping;
 
 import io.supervised.engine.codec.EvolutionLog;
+import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
@@ -306,7 +307,7 @@ public final class TreeBinder {
       case VALUE -> leaf(ValueType.read(node), type, path);
       case LIST -> containers.begin(node, slot);
       case MAP ->
-        edited && !StateSerialization.isJdk(type.raw()) && KotlinTypes.shape(node.type()) == null
+        edited && !JdkTypes.isJdkClass(type.raw()) && KotlinTypes.shape(node.type()) == null
             ? object(asObject(node), slot)
             : containers.begin(node, slot);
       case WRAPPER -> wrapped(node, slot);
