@@ -1,7 +1,7 @@
 package io.supervised.cdi.config;
 
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.codec.AllowList;
+import io.supervised.engine.codec.allow.AllowList;
 import java.util.ArrayList;
 import java.util.List;
 

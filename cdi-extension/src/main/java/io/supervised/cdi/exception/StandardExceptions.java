@@ -1,7 +1,7 @@
 package io.supervised.cdi.exception;
 
-import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.ExceptionAdapter;
+import io.supervised.engine.codec.allow.AllowList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.supervised.cdi.exception;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.child.bean.BeanPolicy;
-import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.ExceptionAdapter;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.testing.WithoutLibrary;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.validation.ConstraintViolationException;

@@ -1,8 +1,8 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.core.FormatLevels;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.FormatLevels;
+import io.supervised.engine.core.member.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -23,7 +23,7 @@ import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.List;
 
 /** A message of the call protocol between nodes. */

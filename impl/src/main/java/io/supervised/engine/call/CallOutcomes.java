@@ -4,7 +4,7 @@ import io.supervised.SerializationException;
 import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -12,7 +12,7 @@ import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Route;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 
 /**
  * A frame with its addresses, sequence number and timestamp.

@@ -19,7 +19,7 @@ import io.supervised.engine.call.CallFrame.Settled;
 import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.List;
 

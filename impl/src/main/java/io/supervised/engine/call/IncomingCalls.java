@@ -14,7 +14,7 @@ import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;

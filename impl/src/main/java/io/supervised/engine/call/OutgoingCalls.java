@@ -10,7 +10,7 @@ import io.supervised.engine.call.CallFrame.Settled;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
 import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.call.CallFrame.Beacon;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -11,7 +11,7 @@ import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.child.StateVersions;
 import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.call.CallFrame.Notice;
 import io.supervised.engine.child.StateVersions;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

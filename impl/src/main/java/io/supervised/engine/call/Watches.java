@@ -4,7 +4,7 @@ import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.call.CallFrame.Notice;
 import io.supervised.engine.child.WatchLog;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import org.jspecify.annotations.Nullable;
 
 /**

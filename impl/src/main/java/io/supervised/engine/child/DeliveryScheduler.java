@@ -12,7 +12,7 @@ import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

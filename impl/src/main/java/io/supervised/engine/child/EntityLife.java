@@ -6,7 +6,7 @@ import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -16,7 +16,7 @@ import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.problem.Problem;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -7,7 +7,7 @@ import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.cluster.patch.RemoteReader;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.replica.DirectWrites;

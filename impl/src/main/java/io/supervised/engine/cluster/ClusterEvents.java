@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Placement;
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 
 /** Notifies the node of changes in the data grid. Called on Infinispan threads, so an implementation only passes them to another thread. */
 public interface ClusterEvents {

@@ -4,7 +4,7 @@ import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.NewestEntrySegment;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
 import io.supervised.engine.registry.store.Store;

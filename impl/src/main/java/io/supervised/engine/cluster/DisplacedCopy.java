@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.DirectWrites;

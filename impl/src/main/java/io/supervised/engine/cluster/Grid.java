@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import java.util.function.Supplier;
 import org.infinispan.Cache;
 

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;

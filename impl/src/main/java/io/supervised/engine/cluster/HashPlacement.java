@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Placement;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

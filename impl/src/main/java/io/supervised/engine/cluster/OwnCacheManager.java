@@ -7,7 +7,7 @@ import io.supervised.engine.cluster.patch.InitialTransfer;
 import io.supervised.engine.cluster.patch.MergeStrategy;
 import io.supervised.engine.cluster.patch.SegmentChecksums;
 import io.supervised.engine.cluster.patch.WriteTracking;
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.registry.store.Store;
 import java.util.List;
 import java.util.Properties;

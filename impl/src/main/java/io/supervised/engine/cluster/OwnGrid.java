@@ -8,7 +8,7 @@ import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.PendingRequestRetrier;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import java.util.function.Supplier;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;

@@ -3,6 +3,8 @@ package io.supervised.engine.codec;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
+import io.supervised.engine.codec.allow.AllowList;
+import io.supervised.engine.codec.tagged.TaggedReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;

@@ -6,6 +6,8 @@ import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.engine.codec.adapter.Adapters;
+import io.supervised.engine.codec.allow.AllowList;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,8 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.reflect.Allocator;
+import io.supervised.engine.codec.reflect.ClassLayout;
+import io.supervised.engine.codec.reflect.ObjectPath;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.lang.reflect.Constructor;

@@ -1,5 +1,9 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.reflect.ClassLayout;
+import io.supervised.engine.codec.reflect.ConstructorCode;
+import io.supervised.engine.codec.reflect.ContentComparison;
+import io.supervised.engine.codec.reflect.ObjectPath;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.util.List;

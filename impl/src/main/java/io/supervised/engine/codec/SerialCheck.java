@@ -1,6 +1,12 @@
 package io.supervised.engine.codec;
 
 import io.supervised.engine.codec.SerializationFailure.Kind;
+import io.supervised.engine.codec.reflect.ClassLayout;
+import io.supervised.engine.codec.reflect.JdkTypes;
+import io.supervised.engine.codec.reflect.ObjectPath;
+import io.supervised.engine.codec.reflect.SignatureClosure;
+import io.supervised.engine.codec.tagged.BoundedOutput;
+import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.Externalizable;
 import java.io.IOException;

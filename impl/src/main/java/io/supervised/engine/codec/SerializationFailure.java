@@ -1,9 +1,11 @@
 package io.supervised.engine.codec;
 
-import static io.supervised.engine.codec.CodecMessages.MESSAGES;
+import static io.supervised.engine.codec.log.CodecMessages.MESSAGES;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.allow.ContainerBoundTypes;
+import io.supervised.engine.codec.reflect.ObjectPath;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.util.function.Predicate;

@@ -1,10 +1,15 @@
 package io.supervised.engine.codec;
 
-import static io.supervised.engine.codec.CodecMessages.MESSAGES;
+import static io.supervised.engine.codec.log.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.adapter.Adapters;
+import io.supervised.engine.codec.allow.ContainerBoundTypes;
+import io.supervised.engine.codec.log.CodecMessages;
+import io.supervised.engine.codec.reflect.CollectionViews;
+import io.supervised.engine.codec.reflect.SignatureClosure;
+import io.supervised.engine.codec.tagged.TaggedReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,9 @@
 package io.supervised.engine.codec;
 
 import io.supervised.FormerNames;
+import io.supervised.engine.codec.allow.AllowList;
+import io.supervised.engine.codec.reflect.ClassLayout;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InvalidClassException;

@@ -1,11 +1,12 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.allow.AllowList;
 import java.io.ObjectInputFilter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Restricts the classes, the depth and the array allocations of one stream. References need no limit, because each takes a byte. Not thread-safe. */
-final class StreamFilter implements ObjectInputFilter {
+public final class StreamFilter implements ObjectInputFilter {
   /* Arrays are allocated before their elements are read, so a stream must not claim more elements than it can have bytes for.
    * That holds for all its arrays together: nested ones could otherwise each claim the whole. A hash table is announced as
    * an array of Map.Entry; it has room for up to eight times its entries, each of which takes five bytes or more. */
@@ -24,7 +25,7 @@ final class StreamFilter implements ObjectInputFilter {
   private boolean tooDeep;
   private @Nullable Class<?> resolved;
 
-  StreamFilter(AllowList allowed, int length) {
+  public StreamFilter(AllowList allowed, int length) {
     this.allowed = allowed;
     this.length = length;
   }

@@ -1,8 +1,9 @@
 package io.supervised.engine.codec;
 
-import static io.supervised.engine.codec.CodecMessages.MESSAGES;
+import static io.supervised.engine.codec.log.CodecMessages.MESSAGES;
 
 import io.supervised.ChildFailedException;
+import io.supervised.engine.codec.tagged.TaggedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,7 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.tagged.BoundedOutput;
+import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,9 +1,14 @@
 package io.supervised.engine.codec;
 
-import static io.supervised.engine.codec.CodecMessages.MESSAGES;
+import static io.supervised.engine.codec.log.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.StateSerialization.FieldChange;
+import io.supervised.engine.codec.allow.ContainerBoundTypes;
+import io.supervised.engine.codec.reflect.ObjectPath;
+import io.supervised.engine.codec.tagged.BoundedOutput;
+import io.supervised.engine.codec.tagged.TaggedReader;
+import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;

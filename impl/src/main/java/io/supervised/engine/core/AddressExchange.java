@@ -1,8 +1,14 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Reach;
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Neighbours;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect.Reach;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message.Neighbours;
+import io.supervised.engine.core.state.Contact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

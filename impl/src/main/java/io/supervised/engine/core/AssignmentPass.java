@@ -1,7 +1,13 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Assignment.Entry;
-import io.supervised.engine.core.Assignment.Stage;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.GrantId;
+import io.supervised.engine.core.state.Assignment.Entry;
+import io.supervised.engine.core.state.Assignment.Stage;
+import io.supervised.engine.core.state.MoveLimits;
+import io.supervised.engine.core.state.MoveSlots;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Contact;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;

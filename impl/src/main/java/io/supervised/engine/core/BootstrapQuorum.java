@@ -1,6 +1,13 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.PeerObservations.Candidate;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Ballot;
+import io.supervised.engine.core.state.Contact;
+import io.supervised.engine.core.state.PeerObservations.Candidate;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.LongSummaryStatistics;

@@ -1,6 +1,17 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.NodeTableView.Observed;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.NodeRow;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Input;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.Claim;
+import io.supervised.engine.core.state.Contact;
+import io.supervised.engine.core.state.NodeTableView;
+import io.supervised.engine.core.state.NodeTableView.Observed;
+import io.supervised.engine.core.state.PeerObservations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

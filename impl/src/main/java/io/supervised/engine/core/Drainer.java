@@ -1,8 +1,13 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Drain;
-import io.supervised.engine.core.Message.Rebalance;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Drain;
+import io.supervised.engine.core.message.Message.Rebalance;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,13 +2,21 @@ package io.supervised.engine.core;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.core.Effect.MembersChanged;
-import io.supervised.engine.core.Effect.NewIncarnation;
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Reject;
-import io.supervised.engine.core.Message.Report;
-import io.supervised.engine.core.Message.Seek;
 import io.supervised.engine.core.State.MemberStatus;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.FormatLevels;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.MembersChanged;
+import io.supervised.engine.core.message.Effect.NewIncarnation;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message.Reject;
+import io.supervised.engine.core.message.Message.Report;
+import io.supervised.engine.core.message.Message.Seek;
+import io.supervised.engine.core.message.Proposal;
+import io.supervised.engine.core.state.Acceptor;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

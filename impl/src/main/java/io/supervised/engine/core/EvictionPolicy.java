@@ -1,6 +1,9 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Ballot.Promised;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Ballot;
+import io.supervised.engine.core.state.Ballot.Promised;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

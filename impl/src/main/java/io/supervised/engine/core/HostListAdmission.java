@@ -1,5 +1,10 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.HostList;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Contact;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,5 +1,11 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.HostList;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,19 @@ package io.supervised.engine.core;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.core.Effect.LeaseValid;
-import io.supervised.engine.core.Effect.QuorumChanged;
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Lease.Request;
-import io.supervised.engine.core.Message.Commit;
-import io.supervised.engine.core.Message.Renew;
-import io.supervised.engine.core.Message.Renewed;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.LeaseValid;
+import io.supervised.engine.core.message.Effect.QuorumChanged;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Commit;
+import io.supervised.engine.core.message.Message.Renew;
+import io.supervised.engine.core.message.Message.Renewed;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.Lease;
+import io.supervised.engine.core.state.Lease.Request;
 import java.util.ArrayList;
 import java.util.List;
 

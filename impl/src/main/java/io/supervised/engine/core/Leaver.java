@@ -1,9 +1,14 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Farewell;
-import io.supervised.engine.core.Message.Leaving;
 import io.supervised.engine.core.State.MemberStatus;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message.Farewell;
+import io.supervised.engine.core.message.Message.Leaving;
+import io.supervised.engine.core.state.ProposerState;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,11 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.LinkReports.Report;
-import io.supervised.engine.core.Message.Links;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message.Links;
+import io.supervised.engine.core.state.LinkReports.Report;
+import io.supervised.engine.core.state.Timing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

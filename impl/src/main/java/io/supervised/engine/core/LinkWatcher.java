@@ -1,11 +1,18 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.LinkReports.Report;
-import io.supervised.engine.core.Message.Exclude;
-import io.supervised.engine.core.Message.Links;
-import io.supervised.engine.core.PeerObservations.Candidate;
 import io.supervised.engine.core.State.MemberStatus;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.FormatLevels;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Exclude;
+import io.supervised.engine.core.message.Message.Links;
+import io.supervised.engine.core.state.LinkReports;
+import io.supervised.engine.core.state.LinkReports.Report;
+import io.supervised.engine.core.state.PeerObservations.Candidate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

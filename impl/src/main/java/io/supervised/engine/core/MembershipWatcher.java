@@ -1,6 +1,14 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.PeerObservations.Candidate;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.Contact;
+import io.supervised.engine.core.state.PeerObservations;
+import io.supervised.engine.core.state.PeerObservations.Candidate;
+import io.supervised.engine.core.state.Timing;
+import io.supervised.engine.core.state.VoterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,15 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.EpochRecord.Enrolled;
-import io.supervised.engine.core.PeerObservations.Candidate;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.EpochRecord.Enrolled;
+import io.supervised.engine.core.member.FormatLevels;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Ballot;
+import io.supervised.engine.core.state.PeerObservations.Candidate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

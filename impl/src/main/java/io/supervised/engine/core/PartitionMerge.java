@@ -1,7 +1,11 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Commit;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message.Commit;
+import io.supervised.engine.core.state.Contact;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,19 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Accept;
-import io.supervised.engine.core.Message.Accepted;
-import io.supervised.engine.core.Message.Commit;
-import io.supervised.engine.core.Message.Prepare;
-import io.supervised.engine.core.Message.Promise;
-import io.supervised.engine.core.Message.Reject;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Accept;
+import io.supervised.engine.core.message.Message.Accepted;
+import io.supervised.engine.core.message.Message.Commit;
+import io.supervised.engine.core.message.Message.Prepare;
+import io.supervised.engine.core.message.Message.Promise;
+import io.supervised.engine.core.message.Message.Reject;
+import io.supervised.engine.core.state.Ballot;
+import io.supervised.engine.core.state.ProposerState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Ballot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

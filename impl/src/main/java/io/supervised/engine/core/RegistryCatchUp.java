@@ -1,5 +1,11 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.state.SegmentRoutes;
 import java.util.Map;
 import java.util.TreeMap;
 

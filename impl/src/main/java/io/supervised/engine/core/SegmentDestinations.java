@@ -1,5 +1,7 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,27 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.FormatLevels;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.AcceptingMembers;
+import io.supervised.engine.core.state.Assignment;
+import io.supervised.engine.core.state.Claim;
+import io.supervised.engine.core.state.HeldSegments;
+import io.supervised.engine.core.state.Lease;
+import io.supervised.engine.core.state.LinkReports;
+import io.supervised.engine.core.state.NodeTableView;
+import io.supervised.engine.core.state.PeerObservations;
+import io.supervised.engine.core.state.ProposerState;
+import io.supervised.engine.core.state.ProtocolConfig;
+import io.supervised.engine.core.state.SegmentRoutes;
+import io.supervised.engine.core.state.Timing;
+import io.supervised.engine.core.state.VoterState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +117,7 @@ public final class State {
     return config.limits().maxConcurrent();
   }
 
-  ProtocolConfig config() {
+  public ProtocolConfig config() {
     return config;
   }
 
@@ -103,7 +125,7 @@ public final class State {
     return self;
   }
 
-  NodeId id() {
+  public NodeId id() {
     return self.id();
   }
 
@@ -128,7 +150,7 @@ public final class State {
     return now.mono() - startedAt;
   }
 
-  PeerObservations peers() {
+  public PeerObservations peers() {
     return peers;
   }
 
@@ -201,7 +223,7 @@ public final class State {
   }
 
   /** The number of the present epoch. */
-  Epoch base() {
+  public Epoch base() {
     return voterState.acceptor().base();
   }
 
@@ -251,7 +273,7 @@ public final class State {
    * Whether the lease is valid for the given further milliseconds. The sole voter of an epoch needs no renewal, because no next
    * epoch can exist until it has accepted one.
    */
-  boolean isLeasedFor(long millis) {
+  public boolean isLeasedFor(long millis) {
     if (epoch == null) {
       return false;
     }
@@ -326,7 +348,7 @@ public final class State {
   }
 
   /** The data grid as this node sees it. */
-  GridView grid() {
+  public GridView grid() {
     return grid;
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.message.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

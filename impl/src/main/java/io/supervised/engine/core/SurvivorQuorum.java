@@ -1,6 +1,9 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.PeerObservations.Candidate;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.PeerObservations.Candidate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

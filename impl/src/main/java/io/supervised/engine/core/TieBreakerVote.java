@@ -1,10 +1,14 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Message.Accept;
-import io.supervised.engine.core.Message.Accepted;
-import io.supervised.engine.core.Message.Prepare;
-import io.supervised.engine.core.Message.Promise;
-import io.supervised.engine.core.Message.Reject;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Accept;
+import io.supervised.engine.core.message.Message.Accepted;
+import io.supervised.engine.core.message.Message.Prepare;
+import io.supervised.engine.core.message.Message.Promise;
+import io.supervised.engine.core.message.Message.Reject;
+import io.supervised.engine.core.message.Proposal;
+import io.supervised.engine.core.state.Acceptor;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,17 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Message.Accept;
-import io.supervised.engine.core.Message.Accepted;
-import io.supervised.engine.core.Message.Commit;
-import io.supervised.engine.core.Message.Prepare;
-import io.supervised.engine.core.Message.Reject;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect.Send;
+import io.supervised.engine.core.message.Message.Accept;
+import io.supervised.engine.core.message.Message.Accepted;
+import io.supervised.engine.core.message.Message.Commit;
+import io.supervised.engine.core.message.Message.Prepare;
+import io.supervised.engine.core.message.Message.Reject;
+import io.supervised.engine.core.message.Proposal;
+import io.supervised.engine.core.state.ProposerState;
+import io.supervised.engine.core.state.VoterState;
 
 /**
  * Implements the Paxos acceptor for the next epoch, which promises and accepts. A node that is in no epoch yet votes on the first

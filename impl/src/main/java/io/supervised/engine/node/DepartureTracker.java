@@ -1,9 +1,9 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.node.event.DepartureKind;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
-import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.OperationLog;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.core.Epoch;
-import io.supervised.engine.core.EpochRecord;
-import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.FormatLevels;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

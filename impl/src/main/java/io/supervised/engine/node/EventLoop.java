@@ -3,13 +3,13 @@ package io.supervised.engine.node;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.core.Effect;
-import io.supervised.engine.core.Input;
-import io.supervised.engine.core.Input.Event;
 import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Input;
+import io.supervised.engine.core.message.Input.Event;
+import io.supervised.engine.core.message.Time;
 import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -2,11 +2,11 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.log.ClusterLog;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Placement;
-import io.supervised.engine.core.RejoinRule;
-import io.supervised.engine.core.RejoinRule.Verdict;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.replica.RejoinRule;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.problem.Problem;
 import java.time.Instant;
 import java.util.Optional;

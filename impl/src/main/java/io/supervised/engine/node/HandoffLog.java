@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.segment.OperationLog;
 import java.util.Map;
 import java.util.TreeMap;

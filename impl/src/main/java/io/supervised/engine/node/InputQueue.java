@@ -1,16 +1,16 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.core.GrantId;
-import io.supervised.engine.core.Input.Event;
-import io.supervised.engine.core.Input.Received;
-import io.supervised.engine.core.Input.RetryDue;
-import io.supervised.engine.core.Input.SegmentClosed;
-import io.supervised.engine.core.Input.SegmentIdle;
-import io.supervised.engine.core.Input.SegmentOpened;
-import io.supervised.engine.core.Input.Tick;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.Message.Held;
-import io.supervised.engine.core.Message.Release;
+import io.supervised.engine.core.message.GrantId;
+import io.supervised.engine.core.message.Input.Event;
+import io.supervised.engine.core.message.Input.Received;
+import io.supervised.engine.core.message.Input.RetryDue;
+import io.supervised.engine.core.message.Input.SegmentClosed;
+import io.supervised.engine.core.message.Input.SegmentIdle;
+import io.supervised.engine.core.message.Input.SegmentOpened;
+import io.supervised.engine.core.message.Input.Tick;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Held;
+import io.supervised.engine.core.message.Message.Release;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.child.RunPermit;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.message.Time;
 import java.util.function.Supplier;
 
 /**

@@ -2,10 +2,10 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.core.Input.End;
-import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
+import io.supervised.engine.core.message.Input.End;
+import io.supervised.engine.core.message.Input.Leave;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;

@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.message.Time;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

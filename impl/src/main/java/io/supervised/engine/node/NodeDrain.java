@@ -2,9 +2,9 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.core.Input.Drain;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Input.Drain;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.OperationLog;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.supervised.engine.node;
 import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -7,7 +7,7 @@ import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.recovery.RejoinGuard;
 import io.supervised.engine.node.recovery.RestartMarks;

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.jdbc.DatabaseLog;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.Consistency;

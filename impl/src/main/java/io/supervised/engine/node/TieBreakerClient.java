@@ -2,11 +2,11 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.arbiter.TieBreaker;
-import io.supervised.engine.core.Input.Event;
-import io.supervised.engine.core.Input.Received;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Input.Event;
+import io.supervised.engine.core.message.Input.Received;
+import io.supervised.engine.core.message.Message;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.child.StateVersions;
 import io.supervised.engine.child.WatchLog;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.hosting.HeldChild;
 import java.util.Optional;

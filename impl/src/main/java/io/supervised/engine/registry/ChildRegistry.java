@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.codec.NewerStateException;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

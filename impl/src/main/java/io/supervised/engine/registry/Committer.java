@@ -1,11 +1,11 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Commits every write of the registry in three steps: it replicates the entry to its owners, passes it to the store, and reports the outcome to the
- * {@link WriteListener}. The holder then applies the {@link io.supervised.engine.core.WriteRule}.
+ * {@link WriteListener}. The holder then applies the {@link io.supervised.engine.core.replica.WriteRule}.
  *
  * <p>An entry goes straight to its owners while the data grid is stable. Otherwise, and after a failure in any step, the {@link GridWriter}
  * replicates it through Infinispan. The writes of one {@link io.supervised.engine.base.thread.Batch} share one message to each owner. Thread-safe;

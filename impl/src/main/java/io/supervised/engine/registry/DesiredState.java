@@ -2,8 +2,8 @@ package io.supervised.engine.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

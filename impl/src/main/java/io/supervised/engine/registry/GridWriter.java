@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.log.RegistryLog;
 import java.util.Collection;
 import java.util.HashMap;

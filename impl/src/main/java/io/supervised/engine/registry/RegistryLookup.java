@@ -2,8 +2,8 @@ package io.supervised.engine.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.state.HeldSegments;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.ToIntFunction;

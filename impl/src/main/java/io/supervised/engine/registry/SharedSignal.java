@@ -2,7 +2,7 @@ package io.supervised.engine.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

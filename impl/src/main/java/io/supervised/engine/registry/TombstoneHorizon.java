@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

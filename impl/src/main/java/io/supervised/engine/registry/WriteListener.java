@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 
 /** Receives the outcomes of writes on a thread of the data grid or of the registry, so it must only pass them to another thread. */
 public interface WriteListener {

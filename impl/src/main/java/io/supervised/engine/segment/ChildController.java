@@ -5,7 +5,7 @@ import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.Presence;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

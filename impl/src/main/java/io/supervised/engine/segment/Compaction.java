@@ -1,6 +1,6 @@
 package io.supervised.engine.segment;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.supervised.engine.segment;
 
 import io.supervised.ChildInfo;
-import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.core.Effect.AwaitIdle;
+import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.codec.index.Selection;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

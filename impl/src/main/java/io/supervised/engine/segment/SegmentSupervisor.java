@@ -4,7 +4,7 @@ import io.supervised.ChildInfo;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

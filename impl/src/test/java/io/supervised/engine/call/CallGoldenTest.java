@@ -7,7 +7,7 @@ import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.MessageId;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;

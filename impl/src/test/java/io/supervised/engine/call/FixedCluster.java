@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

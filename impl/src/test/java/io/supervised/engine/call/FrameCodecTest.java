@@ -10,7 +10,7 @@ import io.supervised.engine.call.CallFrame.Past;
 import io.supervised.engine.call.CallFrame.Probe;
 import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

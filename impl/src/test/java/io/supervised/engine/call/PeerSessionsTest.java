@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.wire.SendQueue;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.NewerStateException;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.registry.TestFrames;
 import java.util.ArrayList;
 import java.util.HashMap;

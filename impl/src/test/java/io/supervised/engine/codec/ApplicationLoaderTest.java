@@ -2,6 +2,7 @@ package io.supervised.engine.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.codec.allow.AllowList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;

@@ -1,5 +1,7 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.allow.AllowList;
+import io.supervised.engine.codec.tagged.Tag;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -7,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Codecs for tests, and frames that no codec would write. */
-final class Codecs {
+public final class Codecs {
 
   static final int MAX_BYTES = 1_000_000;
 
@@ -27,7 +29,7 @@ final class Codecs {
   }
 
   /** A codec that allows the classes that a bean's signatures reach. */
-  static Codec serving(Class<?> bean) {
+  public static Codec serving(Class<?> bean) {
     return new Codec(AllowList.of(List.of(bean), List.of()), LOADER, MAX_BYTES, References.NONE);
   }
 
@@ -41,7 +43,7 @@ final class Codecs {
 
   @SuppressWarnings(
       "NullAway") // javac 17 does not show NullAway the @Nullable of an array in a class file
-  static @Nullable Object[] copy(Codec codec, @Nullable Object... values) {
+  public static @Nullable Object[] copy(Codec codec, @Nullable Object... values) {
     byte[] bytes = codec.encode(values, "argument");
     return codec.decode(bytes, 0, bytes.length, "argument");
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.codec.allow.AllowList;
 import java.lang.Thread.State;
 import java.math.BigDecimal;
 import java.math.BigInteger;

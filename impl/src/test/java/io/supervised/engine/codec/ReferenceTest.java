@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.allow.AllowList;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;

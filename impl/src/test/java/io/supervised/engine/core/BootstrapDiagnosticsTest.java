@@ -2,7 +2,18 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.PeerObservations.Candidate;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.Contact;
+import io.supervised.engine.core.state.MoveLimits;
+import io.supervised.engine.core.state.PeerObservations;
+import io.supervised.engine.core.state.PeerObservations.Candidate;
+import io.supervised.engine.core.state.ProtocolConfig;
+import io.supervised.engine.core.state.Timing;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

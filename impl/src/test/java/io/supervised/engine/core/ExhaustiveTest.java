@@ -2,6 +2,8 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.message.Input;
 import io.supervised.engine.testing.SimulationSize;
 import java.util.ArrayDeque;
 import java.util.HashSet;

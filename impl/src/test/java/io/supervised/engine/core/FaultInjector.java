@@ -2,6 +2,8 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.Plan.Fault;
 import io.supervised.engine.core.Plan.Kind;
+import io.supervised.engine.core.message.Input;
+import io.supervised.engine.core.message.Message;
 import java.util.List;
 
 /** Injects the faults of a plan: at a given time, or while a node is sending a message. */

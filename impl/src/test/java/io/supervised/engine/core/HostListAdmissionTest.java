@@ -2,6 +2,15 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.HostList;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.MoveLimits;
+import io.supervised.engine.core.state.ProtocolConfig;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

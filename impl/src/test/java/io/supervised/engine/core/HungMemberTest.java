@@ -3,10 +3,11 @@ package io.supervised.engine.core;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.Input.Connected;
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.NetworkConditions;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Input.Connected;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,9 @@
 package io.supervised.engine.core;
 
 import io.supervised.Token;
-import io.supervised.engine.core.Effect.MembersChanged;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect.MembersChanged;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,8 +96,7 @@ final class Invariants {
     return describeMissing() == null;
   }
 
-  @Nullable
-  String describeMissing() {
+  @Nullable String describeMissing() {
     Epoch epoch = null;
     List<SimulatedProcess> nodes = world.living();
     if (nodes.size() < world.nodes()) {

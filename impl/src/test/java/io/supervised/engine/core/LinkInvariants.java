@@ -2,6 +2,8 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.Plan.Fault;
 import io.supervised.engine.core.Plan.Kind;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.replica.WriteRule;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

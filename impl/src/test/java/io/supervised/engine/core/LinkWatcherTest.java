@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.NetworkConditions;
+import io.supervised.engine.core.member.Member;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

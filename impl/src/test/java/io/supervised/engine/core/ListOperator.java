@@ -1,5 +1,7 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.ClusterSettings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,10 +3,16 @@ package io.supervised.engine.core;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.Assignment.Stage;
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.NetworkConditions;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.message.Input;
+import io.supervised.engine.core.state.Assignment;
+import io.supervised.engine.core.state.Assignment.Stage;
+import io.supervised.engine.core.state.HeldSegments;
+import io.supervised.engine.core.state.MoveLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.NetworkConditions;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,10 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.SimulatedReplica.Topology;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaRound;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;

@@ -1,8 +1,11 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Message.Accept;
-import io.supervised.engine.core.Message.Commit;
-import io.supervised.engine.core.Message.Renew;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Accept;
+import io.supervised.engine.core.message.Message.Commit;
+import io.supervised.engine.core.message.Message.Renew;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,6 +1,13 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.message.GrantId;
+import io.supervised.engine.core.message.Input;
+import io.supervised.engine.core.replica.RejoinRule;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.WriteRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

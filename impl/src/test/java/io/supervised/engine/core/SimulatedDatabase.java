@@ -1,5 +1,10 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.NodeRow;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Input;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,13 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Input.Connected;
-import io.supervised.engine.core.Input.Event;
-import io.supervised.engine.core.Input.Refused;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Input.Connected;
+import io.supervised.engine.core.message.Input.Event;
+import io.supervised.engine.core.message.Input.Refused;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Time;
+import io.supervised.engine.core.state.Acceptor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

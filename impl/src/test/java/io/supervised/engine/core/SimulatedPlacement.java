@@ -1,5 +1,8 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.Placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

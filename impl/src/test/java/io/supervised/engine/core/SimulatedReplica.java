@@ -1,5 +1,11 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaId;
+import io.supervised.engine.core.replica.ReplicaPeers;
+import io.supervised.engine.core.replica.ReplicaState;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,5 +1,8 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaPeers;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;

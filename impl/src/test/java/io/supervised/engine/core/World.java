@@ -1,8 +1,17 @@
 package io.supervised.engine.core;
 
 import io.supervised.Token;
-import io.supervised.engine.core.Input.GridChanged;
-import io.supervised.engine.core.Input.Leave;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.message.Input;
+import io.supervised.engine.core.message.Input.GridChanged;
+import io.supervised.engine.core.message.Input.Leave;
+import io.supervised.engine.core.state.MoveLimits;
+import io.supervised.engine.core.state.Timing;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package io.supervised.engine.ledger;
 
 import io.supervised.engine.child.ledger.StoredValues;
-import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.allow.AllowList;
 import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;

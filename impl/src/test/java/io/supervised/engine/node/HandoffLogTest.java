@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.testing.LogCapture;
 import java.util.ArrayDeque;
 import java.util.Queue;

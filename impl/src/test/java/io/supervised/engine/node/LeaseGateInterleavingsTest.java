@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.message.Time;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.IntGen;

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.message.Time;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package io.supervised.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.problem.MissingNode;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.ClusterSettings;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.node.event.DepartureKind;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.cluster.GridPartitions;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.util.List;
 
 /** A network partition between one node and all others. */

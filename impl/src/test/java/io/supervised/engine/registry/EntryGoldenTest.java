@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
 import io.supervised.engine.base.format.GoldenFile;
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.history.GroupStatus;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.SupervisionHistory;

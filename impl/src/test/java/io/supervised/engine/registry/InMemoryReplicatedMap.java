@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

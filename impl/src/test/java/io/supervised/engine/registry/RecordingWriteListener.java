@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

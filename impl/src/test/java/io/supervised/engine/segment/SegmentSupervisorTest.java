@@ -6,7 +6,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.engine.child.ExitReason;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.engine.child.state.Release;
 import io.supervised.engine.child.state.StateJson;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.codec.tree.StateDocument;
 import java.io.IOException;
 import java.io.InputStream;

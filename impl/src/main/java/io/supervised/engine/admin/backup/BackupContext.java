@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.backup;
 
-import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.NodeSurvey;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.registry.ChildRegistry;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;

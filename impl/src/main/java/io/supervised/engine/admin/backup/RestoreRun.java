@@ -2,7 +2,7 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.admin.operator.LockTable;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.Constraint.NearTo;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.placement.ConstraintText;

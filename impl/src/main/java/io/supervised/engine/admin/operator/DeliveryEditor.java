@@ -6,7 +6,7 @@ import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.segment.StateReplacement;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryLookup;
 import java.lang.reflect.Method;

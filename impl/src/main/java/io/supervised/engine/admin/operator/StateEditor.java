@@ -11,7 +11,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.segment.StateReplacement;

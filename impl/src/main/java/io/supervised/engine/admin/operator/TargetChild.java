@@ -3,7 +3,7 @@ package io.supervised.engine.admin.operator;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.hosting.HeldChild;
 import java.time.Duration;

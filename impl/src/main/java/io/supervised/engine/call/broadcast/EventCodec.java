@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.RecordCheck;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -1,7 +1,7 @@
 package io.supervised.engine.call.broadcast;
 
 import io.supervised.engine.child.DurableObservers;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;

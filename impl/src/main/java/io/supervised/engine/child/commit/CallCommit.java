@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.SerializationException;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.supervised.engine.child.commit;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.TransactionalWriter;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateWriter;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.ref.WeakReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

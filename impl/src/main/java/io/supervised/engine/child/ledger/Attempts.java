@@ -1,6 +1,6 @@
 package io.supervised.engine.child.ledger;
 
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 
 /**
  * The progress of one delivery.

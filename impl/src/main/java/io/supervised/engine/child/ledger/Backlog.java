@@ -2,7 +2,7 @@ package io.supervised.engine.child.ledger;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

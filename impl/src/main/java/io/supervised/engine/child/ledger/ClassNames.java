@@ -1,9 +1,9 @@
 package io.supervised.engine.child.ledger;
 
 import io.supervised.engine.base.stub.MethodTable;
-import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import io.supervised.engine.codec.tree.Name;
 import java.util.HashMap;
 import java.util.Map;

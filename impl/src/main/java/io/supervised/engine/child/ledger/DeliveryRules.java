@@ -13,7 +13,7 @@ import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.supervised.engine.child.ledger;
 
-import io.supervised.engine.codec.ClassLayout;
 import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.reflect.ClassLayout;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;

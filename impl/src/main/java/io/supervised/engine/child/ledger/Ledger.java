@@ -1,10 +1,10 @@
 package io.supervised.engine.child.ledger;
 
 import io.supervised.Reminder;
-import io.supervised.engine.codec.LedgerSection;
-import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.snapshot.LedgerSection;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.ledger.PendingDelivery;
 import java.util.Comparator;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.supervised.engine.child.ledger;
 
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
-import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.supervised.engine.child.ledger;
 
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

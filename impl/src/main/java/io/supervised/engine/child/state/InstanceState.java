@@ -1,10 +1,10 @@
 package io.supervised.engine.child.state;
 
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.LedgerSection;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.mapping.MismatchException;
+import io.supervised.engine.codec.snapshot.LedgerSection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.codec.tree.Shape;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;

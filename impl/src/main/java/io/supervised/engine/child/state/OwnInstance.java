@@ -1,6 +1,6 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.codec.ClassLayout;
+import io.supervised.engine.codec.reflect.ClassLayout;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 
 /**
  * A writer for a state whose database row is authoritative. {@link #open} reads and claims that row; it may be called

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.core.state.Acceptor;
 
 /** Stores a voter's state outside the cluster, shared by all its nodes. */
 public interface TieBreaker {

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

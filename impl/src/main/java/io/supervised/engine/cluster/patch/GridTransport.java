@@ -2,7 +2,7 @@ package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.base.problem.FallbackCounter;
 import io.supervised.engine.cluster.log.ClusterLog;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.io.DataInput;
 import java.time.Duration;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.cluster.log.ClusterLog;
-import io.supervised.engine.core.RejoinRule;
+import io.supervised.engine.core.replica.RejoinRule;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

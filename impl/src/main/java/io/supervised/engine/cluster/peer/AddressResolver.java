@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.cluster.peer.ConnectAttempt.Outcome;
-import io.supervised.engine.core.Address;
+import io.supervised.engine.core.member.Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.cluster.tls.HandshakeFailure;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
+import io.supervised.engine.core.member.Address;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

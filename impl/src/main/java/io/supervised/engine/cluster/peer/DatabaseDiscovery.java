@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.ClusterSettings;
+import io.supervised.engine.core.member.ClusterSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
+import io.supervised.engine.core.member.Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.wire.WireOutput;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.ClusterSettings;
-import io.supervised.engine.core.Epoch;
-import io.supervised.engine.core.EpochRecord;
-import io.supervised.engine.core.EpochRecord.Enrolled;
-import io.supervised.engine.core.GrantId;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.Message.Rival;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Proposal;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.EpochRecord.Enrolled;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.GrantId;
+import io.supervised.engine.core.message.Message.Rival;
+import io.supervised.engine.core.message.Proposal;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the types of the core that control messages contain; {@link FrameReader} reads them. */

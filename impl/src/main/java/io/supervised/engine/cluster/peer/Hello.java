@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
+import io.supervised.engine.core.member.Address;
 
 /**
  * The ports of a node: one for the data grid, one above it for the grid's failure detector, and its life socket.

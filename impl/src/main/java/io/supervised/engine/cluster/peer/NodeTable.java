@@ -1,9 +1,9 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Effect;
-import io.supervised.engine.core.Input;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
+import io.supervised.engine.core.message.Input;
 import java.time.Duration;
 import java.util.List;
 

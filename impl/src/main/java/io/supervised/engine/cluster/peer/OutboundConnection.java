@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.retry.Backoff;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Time;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Objects;

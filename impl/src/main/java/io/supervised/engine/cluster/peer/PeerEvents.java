@@ -1,9 +1,9 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Time;
 import java.util.List;
 
 /** Receives the events of the network. It is called on network threads, so an implementation only passes them on. */

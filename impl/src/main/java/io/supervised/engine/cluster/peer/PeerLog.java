@@ -2,8 +2,8 @@ package io.supervised.engine.cluster.peer;
 
 import io.supervised.StartupException;
 import io.supervised.engine.base.text.DurationText;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.HostList;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.HostList;
 import java.lang.invoke.MethodHandles;
 import java.net.SocketAddress;
 import java.time.Duration;

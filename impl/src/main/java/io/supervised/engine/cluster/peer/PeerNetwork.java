@@ -2,9 +2,9 @@ package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.message.Time;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.supervised.engine.codec.index;
 
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.mapping.MismatchException;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.io.IOException;

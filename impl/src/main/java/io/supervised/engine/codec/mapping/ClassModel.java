@@ -2,10 +2,10 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.codec.Allocator;
-import io.supervised.engine.codec.ClassLayout;
-import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.RecordCheck;
+import io.supervised.engine.codec.reflect.Allocator;
+import io.supervised.engine.codec.reflect.ClassLayout;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;

@@ -1,6 +1,6 @@
 package io.supervised.engine.codec.mapping;
 
-import io.supervised.engine.codec.Allocator;
+import io.supervised.engine.codec.reflect.Allocator;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
 import java.util.ArrayList;

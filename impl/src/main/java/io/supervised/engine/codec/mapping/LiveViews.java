@@ -1,6 +1,6 @@
 package io.supervised.engine.codec.mapping;
 
-import io.supervised.engine.codec.JdkTypes;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,8 +3,8 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.codec.CollectionViews;
 import io.supervised.engine.codec.EvolutionLog;
+import io.supervised.engine.codec.reflect.CollectionViews;
 import io.supervised.engine.codec.tree.Fingerprints;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayList;

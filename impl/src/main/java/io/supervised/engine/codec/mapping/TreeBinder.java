@@ -1,12 +1,12 @@
 package io.supervised.engine.codec.mapping;
 
 import io.supervised.engine.codec.EvolutionLog;
-import io.supervised.engine.codec.JdkTypes;
 import io.supervised.engine.codec.RecordCheck;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.mapping.Binding.Slot;
+import io.supervised.engine.codec.reflect.JdkTypes;
 import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;

@@ -1,6 +1,6 @@
 package io.supervised.engine.node.recovery;
 
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ImportTurns;

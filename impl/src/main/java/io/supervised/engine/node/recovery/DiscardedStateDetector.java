@@ -5,7 +5,7 @@ import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.ChildEntry;

@@ -2,7 +2,7 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.segment.OperationLog;
 import java.util.Collections;
 import java.util.Map;

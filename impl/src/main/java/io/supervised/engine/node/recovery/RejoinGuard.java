@@ -2,9 +2,9 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.jdbc.DatabaseLog;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.WriteListener;

@@ -3,7 +3,7 @@ package io.supervised.engine.node.recovery;
 import io.supervised.Token;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;

@@ -2,7 +2,7 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.EntryRestorer;

@@ -1,10 +1,10 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.replica.ReplicaRequest.Copy;

@@ -1,8 +1,8 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.wire.WireCodec;
-import io.supervised.engine.core.EpochRecord;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.GridView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

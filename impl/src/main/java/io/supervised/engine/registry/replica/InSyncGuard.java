@@ -1,8 +1,8 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.InSyncTable.Status;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.InSyncTable.Status;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ReplicaGuard;

@@ -2,11 +2,11 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.ReplicaId;
-import io.supervised.engine.core.ReplicaPeers.Report;
-import io.supervised.engine.core.ReplicaState;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaId;
+import io.supervised.engine.core.replica.ReplicaPeers.Report;
+import io.supervised.engine.core.replica.ReplicaState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.supervised.engine.registry.replica;
 
 import static io.supervised.engine.registry.replica.ReplicaChannel.toAll;
 
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.ReplicaPeers;
-import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaPeers;
+import io.supervised.engine.core.replica.WriteRule;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;

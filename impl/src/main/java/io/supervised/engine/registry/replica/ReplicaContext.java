@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.InSyncTable.Status;
-import io.supervised.engine.core.ReplicaId;
-import io.supervised.engine.core.ReplicaState;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.InSyncTable.Status;
+import io.supervised.engine.core.replica.ReplicaId;
+import io.supervised.engine.core.replica.ReplicaState;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.replica.ReplicaRequest.Successor;
 import java.time.Duration;

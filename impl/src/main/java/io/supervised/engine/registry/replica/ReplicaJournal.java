@@ -1,9 +1,9 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.ReplicaId;
-import io.supervised.engine.core.ReplicaState;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaId;
+import io.supervised.engine.core.replica.ReplicaState;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;

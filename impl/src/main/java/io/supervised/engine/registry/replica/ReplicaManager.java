@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.log.RegistryLog;

@@ -12,11 +12,11 @@ import static io.supervised.engine.registry.replica.ReplicaCodec.TABLE;
 import static io.supervised.engine.registry.replica.ReplicaCodec.VIEW;
 
 import io.supervised.engine.base.wire.WireCodec;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.ReplicaId;
-import io.supervised.engine.core.ReplicaPeers.Digest;
-import io.supervised.engine.core.ReplicaPeers.Report;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaId;
+import io.supervised.engine.core.replica.ReplicaPeers.Digest;
+import io.supervised.engine.core.replica.ReplicaPeers.Report;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

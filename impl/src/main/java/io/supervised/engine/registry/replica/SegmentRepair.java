@@ -1,6 +1,6 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.core.ReplicaPeers.Digest;
+import io.supervised.engine.core.replica.ReplicaPeers.Digest;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.spill.EntryDigest;

@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.wire.WireCodec;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;

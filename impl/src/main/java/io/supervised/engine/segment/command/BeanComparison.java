@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.command;
 
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.placement.BeanLabels;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package io.supervised.engine.segment.command;
 
 import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
-import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.directory.ChildNames;

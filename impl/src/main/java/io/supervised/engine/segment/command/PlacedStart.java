@@ -5,7 +5,7 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.StartResult;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;

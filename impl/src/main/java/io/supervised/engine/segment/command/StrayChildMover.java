@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.command;
 
 import io.supervised.Constraint;
-import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.OperationLog;

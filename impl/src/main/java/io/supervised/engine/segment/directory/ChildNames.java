@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.directory;
 
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.OperationLog;

@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.directory;
 
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.directory;
 
-import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.segment.OperationLog;
 import java.util.List;
 import java.util.function.Supplier;

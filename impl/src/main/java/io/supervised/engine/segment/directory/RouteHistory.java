@@ -2,9 +2,9 @@ package io.supervised.engine.segment.directory;
 
 import io.supervised.ClusterNode;
 import io.supervised.Explanation.Move;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.SegmentRoutes;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.state.SegmentRoutes;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Expiry;

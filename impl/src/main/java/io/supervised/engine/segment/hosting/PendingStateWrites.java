@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.InFlightWrites;

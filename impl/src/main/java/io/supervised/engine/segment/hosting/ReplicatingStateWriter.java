@@ -3,7 +3,7 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.engine.base.thread.SerialExecutor;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;

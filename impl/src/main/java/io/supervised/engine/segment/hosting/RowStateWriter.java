@@ -2,7 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.child.state.TransactionalWriter;
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;

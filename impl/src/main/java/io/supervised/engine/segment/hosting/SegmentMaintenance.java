@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.Archiver;
 import io.supervised.engine.segment.EvictedNames;

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  * @param declared the children that start automatically, by segment
  * @param hashed the number of segments in the registry
  * @param homeOf the segment that a name belongs to unless it was placed elsewhere,
- *     {@link io.supervised.engine.core.HeldSegments#LOCAL} for a per-node child
+ *     {@link io.supervised.engine.core.state.HeldSegments#LOCAL} for a per-node child
  * @param groups the groups of children
  * @param supervisorOf the name of the supervisor in a child's name; empty if there is none
  * @param canRunHere whether a child may run on this node at all

@@ -2,7 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.retry.Backoff;
-import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.codec.NewerStateException;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;

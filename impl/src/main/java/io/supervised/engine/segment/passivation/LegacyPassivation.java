@@ -3,7 +3,7 @@ package io.supervised.engine.segment.passivation;
 import io.supervised.ChildSpec;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;

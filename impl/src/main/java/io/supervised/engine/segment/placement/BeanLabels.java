@@ -2,7 +2,7 @@ package io.supervised.engine.segment.placement;
 
 import io.supervised.Constraint;
 import io.supervised.Constraint.WithLabels;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.supervised.engine.segment.placement;
 
 import io.supervised.Constraint;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Input.GridChanged;
-import io.supervised.engine.core.Placement;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Placement;
+import io.supervised.engine.core.message.Input.GridChanged;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

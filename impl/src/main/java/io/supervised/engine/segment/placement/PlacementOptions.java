@@ -1,6 +1,6 @@
 package io.supervised.engine.segment.placement;
 
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.Collection;
 import java.util.HashSet;

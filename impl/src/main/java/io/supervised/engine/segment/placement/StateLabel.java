@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.placement;
 
 import io.supervised.Constraint;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;

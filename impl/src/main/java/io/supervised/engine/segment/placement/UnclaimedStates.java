@@ -1,9 +1,9 @@
 package io.supervised.engine.segment.placement;
 
 import io.supervised.ChildInfo;
-import io.supervised.engine.codec.LedgerSection;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;

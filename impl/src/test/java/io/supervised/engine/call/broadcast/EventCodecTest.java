@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.CallValues;
-import io.supervised.engine.core.Member;
+import io.supervised.engine.core.member.Member;
 import java.lang.reflect.Type;
 import java.time.DayOfWeek;
 import java.time.Instant;

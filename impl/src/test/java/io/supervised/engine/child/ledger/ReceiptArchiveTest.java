@@ -3,7 +3,7 @@ package io.supervised.engine.child.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.RecordCheck;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;

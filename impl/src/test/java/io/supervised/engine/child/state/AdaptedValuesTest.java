@@ -8,7 +8,7 @@ import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.Supervised;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.spi.ValueAdapter;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,12 +2,12 @@ package io.supervised.engine.child.state;
 
 import io.supervised.Durability;
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.codec.mapping.CallValues;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.spi.ValueAdapter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -3,7 +3,7 @@ package io.supervised.engine.child.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Keep;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.net.URLClassLoader;

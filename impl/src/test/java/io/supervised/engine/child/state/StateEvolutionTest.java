@@ -11,7 +11,7 @@ import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.Secret;
 import io.supervised.Stateful;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import io.supervised.Migration;
 import io.supervised.engine.child.state.StateValuesTest.Box;
 import io.supervised.engine.child.state.StateValuesTest.Link;
 import io.supervised.engine.child.state.StateValuesTest.Ok;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.state.Exchange;
 import java.io.Reader;
 import java.math.BigDecimal;

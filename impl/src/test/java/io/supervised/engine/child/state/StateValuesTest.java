@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Keep;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;

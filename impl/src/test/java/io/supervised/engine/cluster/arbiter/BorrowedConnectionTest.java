@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.core.member.Epoch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;

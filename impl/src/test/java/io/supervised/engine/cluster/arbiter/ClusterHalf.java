@@ -1,14 +1,14 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.ClusterSettings;
-import io.supervised.engine.core.Epoch;
-import io.supervised.engine.core.EpochRecord;
-import io.supervised.engine.core.EpochRecord.Enrolled;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.Message.Accept;
-import io.supervised.engine.core.Message.Prepare;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.EpochRecord.Enrolled;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message.Accept;
+import io.supervised.engine.core.message.Message.Prepare;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

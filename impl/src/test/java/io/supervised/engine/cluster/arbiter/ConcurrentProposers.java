@@ -3,10 +3,10 @@ package io.supervised.engine.cluster.arbiter;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.EpochRecord;
-import io.supervised.engine.core.Message.Accepted;
-import io.supervised.engine.core.Message.Promise;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.message.Message.Accepted;
+import io.supervised.engine.core.message.Message.Promise;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.supervised.engine.cluster.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.RejoinRule.Verdict;
+import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -3,8 +3,8 @@ package io.supervised.engine.cluster.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.peer.ConnectAttempt.Outcome;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;

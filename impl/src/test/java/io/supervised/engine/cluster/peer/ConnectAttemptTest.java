@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.peer.ConnectAttempt.Outcome;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.format.GoldenFile;
-import io.supervised.engine.core.Acceptor;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Epoch;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.state.Acceptor;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.StartupException;
-import io.supervised.engine.core.Address;
+import io.supervised.engine.core.member.Address;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.Message.Leaving;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Leaving;
 import io.supervised.engine.testing.LogCapture;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -4,10 +4,10 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Time;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.Message.Leaving;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Message.Leaving;
+import io.supervised.engine.core.message.Time;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

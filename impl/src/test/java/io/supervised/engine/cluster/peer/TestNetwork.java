@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Message;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Time;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Message;
+import io.supervised.engine.core.message.Time;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

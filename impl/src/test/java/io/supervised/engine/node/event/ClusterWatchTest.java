@@ -3,7 +3,7 @@ package io.supervised.engine.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.node.event.SupervisorEvent.StartedAnywhere;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;

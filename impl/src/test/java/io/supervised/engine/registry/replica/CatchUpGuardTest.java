@@ -3,8 +3,8 @@ package io.supervised.engine.registry.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

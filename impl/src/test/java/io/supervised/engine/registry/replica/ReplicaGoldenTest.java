@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.base.wire.WireCodec;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.InSyncTable;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.ReplicaId;
-import io.supervised.engine.core.ReplicaPeers;
-import io.supervised.engine.core.ReplicaState;
+import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.replica.InSyncTable;
+import io.supervised.engine.core.replica.ReplicaId;
+import io.supervised.engine.core.replica.ReplicaPeers;
+import io.supervised.engine.core.replica.ReplicaState;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -51,9 +51,19 @@ class ReplicaGoldenTest {
                 lines(ReplicaRequest.ENTRIES, Map.of("cart", new byte[] {17}), true),
                 lines(ReplicaRequest.INHERIT, Map.of(18, Set.of(REPLICA)), true),
                 lines(ReplicaRequest.COPY, false, new ReplicaRequest.Copy(true, VIEW)),
-                lines(ReplicaRequest.IMPORT, false, new ImportTurns.Status(ImportTurns.Phase.WRITING, 19)),
-                lines(ReplicaRequest.IMPORTED, new ImportTurns.EntryBatch(VIEW, Map.of("cart", new byte[] {20})), true),
-                lines(ReplicaRequest.STORED, true, new StoreComparison.Offer(StoreComparison.Stage.COMPARING, new byte[] {21}, VIEW)))
+                lines(
+                    ReplicaRequest.IMPORT,
+                    false,
+                    new ImportTurns.Status(ImportTurns.Phase.WRITING, 19)),
+                lines(
+                    ReplicaRequest.IMPORTED,
+                    new ImportTurns.EntryBatch(VIEW, Map.of("cart", new byte[] {20})),
+                    true),
+                lines(
+                    ReplicaRequest.STORED,
+                    true,
+                    new StoreComparison.Offer(
+                        StoreComparison.Stage.COMPARING, new byte[] {21}, VIEW)))
             .flatMap(lines -> lines));
   }
 

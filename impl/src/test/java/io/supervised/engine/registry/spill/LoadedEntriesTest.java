@@ -2,7 +2,7 @@ package io.supervised.engine.registry.spill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;

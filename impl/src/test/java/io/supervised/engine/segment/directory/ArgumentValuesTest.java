@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.allow.AllowList;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Arrays;

@@ -3,8 +3,8 @@ package io.supervised.engine.segment.hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.child.state.WriteOutcome;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.core.GridView;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.jdbc.BoundedTransactions;
-import io.supervised.engine.codec.LedgerSection;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.index.QueryLog;
+import io.supervised.engine.codec.snapshot.LedgerSection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.backend.EntryChange;

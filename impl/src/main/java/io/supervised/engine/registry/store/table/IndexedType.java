@@ -1,11 +1,11 @@
 package io.supervised.engine.registry.store.table;
 
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.store.table.SummaryFormat.Summary;
 import java.nio.charset.StandardCharsets;

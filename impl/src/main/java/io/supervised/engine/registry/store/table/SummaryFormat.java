@@ -3,10 +3,10 @@ package io.supervised.engine.registry.store.table;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.jdbc.SummarySchema;
-import io.supervised.engine.codec.ShortValues;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
+import io.supervised.engine.codec.tagged.ShortValues;
 import io.supervised.engine.registry.Expiry;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.supervised.engine.registry.store.table;
 
-import static io.supervised.engine.codec.PendingWork.NEVER;
+import static io.supervised.engine.codec.snapshot.PendingWork.NEVER;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,7 @@ import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryArchive;

@@ -1,0 +1,50 @@
+package io.supervised.engine.core.state;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The moves that count against the leader's limits.
+ *
+ * @param until when the slot of each move becomes free, by segment and the monotonic clock
+ */
+public record MoveSlots(SortedMap<Integer, Long> until) {
+
+  static final MoveSlots NONE = new MoveSlots(Collections.emptySortedMap());
+
+  public int size() {
+    return until.size();
+  }
+
+  /** Whether a slot has become free. */
+  public boolean hasFreed(long now) {
+    return !until.isEmpty() && until.values().stream().anyMatch(end -> end <= now);
+  }
+
+  /** The moves that still count. */
+  public MoveSlots at(long now) {
+    if (!hasFreed(now)) {
+      return this;
+    }
+    SortedMap<Integer, Long> left = new TreeMap<>(until);
+    left.values().removeIf(end -> end <= now);
+    return new MoveSlots(Collections.unmodifiableSortedMap(left));
+  }
+
+  public MoveSlots begun(int segment, long end) {
+    SortedMap<Integer, Long> more = new TreeMap<>(until);
+    more.put(segment, end);
+    return new MoveSlots(Collections.unmodifiableSortedMap(more));
+  }
+
+  /** Completes the moves of these running segments; their slots stay occupied until {@code end}. */
+  public MoveSlots completed(Map<Integer, ?> running, long end) {
+    MoveSlots changed = this;
+    for (int segment : running.keySet()) {
+      changed = until.containsKey(segment) ? changed.begun(segment, end) : changed;
+    }
+    return changed;
+  }
+}
