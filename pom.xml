@@ -18,6 +18,7 @@
   <modules>
     <module>bom</module>
     <module>api</module>
+    <module>faults/launcher</module>
     <module>impl</module>
     <module>cdi-extension</module>
     <module>junit</module>
@@ -414,6 +415,9 @@
         <version>3.5.6</version>
         <configuration>
           <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+          <systemPropertyVariables>
+            <launcher.archives>${project.build.directory}/class-archives</launcher.archives>
+          </systemPropertyVariables>
           <!-- to target/surefire-reports; FailureLog prints the log of a failed test -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <statelessTestsetInfoReporter>

@@ -30,6 +30,10 @@
       <artifactId>supervised-cdi-extension</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-launcher</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
     </dependency>

@@ -53,6 +53,11 @@
       </dependency>
       <dependency>
         <groupId>io.supervised</groupId>
+        <artifactId>supervised-launcher</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.supervised</groupId>
         <artifactId>supervised-faults</artifactId>
         <version>${project.version}</version>
       </dependency>

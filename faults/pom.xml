@@ -29,6 +29,10 @@
       <artifactId>supervised-impl</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-launcher</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>

@@ -32,6 +32,10 @@
       <artifactId>supervised-faults</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-launcher</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
     </dependency>
@@ -180,7 +184,7 @@
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
               <includeScope>runtime</includeScope>
               <!-- supervised-impl contains Jackson and picocli, and its published POM omits them -->
-              <excludeArtifactIds>supervised-faults,jackson-core,jackson-dataformat-cbor,picocli</excludeArtifactIds>
+              <excludeArtifactIds>supervised-faults,supervised-launcher,jackson-core,jackson-dataformat-cbor,picocli</excludeArtifactIds>
               <excludeGroupIds>org.junit.jupiter,org.junit.platform,org.assertj,org.awaitility,org.hamcrest,org.opentest4j,org.apiguardian,net.bytebuddy,jakarta.transaction</excludeGroupIds>
             </configuration>
           </execution>

@@ -4,6 +4,8 @@ import io.supervised.Child;
 import io.supervised.Supervisor;
 import io.supervised.benchmarks.ContainerCallMeasurement.Counter;
 import io.supervised.cdi.SupervisedExtension;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.File;
@@ -63,10 +65,14 @@ public final class ColdStartMeasurement {
   }
 
   private static int run(String option) throws IOException {
-    List<String> options = List.of("-Xmx512m", "-Xlog:disable", option, "-cp", jars());
-    try (OtherProcess process = new OtherProcess(options, ColdStartMeasurement.class, "process")) {
-      return Integer.parseInt(process.answer());
-    }
+    LaunchedProcess process = Launcher.jvm(ColdStartMeasurement.class, "process")
+        .options("-Xmx512m", "-Xlog:disable", option)
+        .classPath(jars())
+        .answering()
+        .start();
+    int millis = Integer.parseInt(process.answer());
+    process.awaitExit();
+    return millis;
   }
 
   /** The class path of this process; an archive takes no classes that are not in jars. */

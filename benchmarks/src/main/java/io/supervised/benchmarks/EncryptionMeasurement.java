@@ -3,6 +3,7 @@ package io.supervised.benchmarks;
 import io.supervised.Child;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.launcher.LaunchedProcess;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +31,7 @@ public final class EncryptionMeasurement {
       Thread.currentThread().join();
     }
     String cluster = "benchmark-" + ProcessHandle.current().pid();
-    Process server = RemoteCallBenchmark.otherEnd(EncryptionMeasurement.class, cluster);
+    LaunchedProcess server = RemoteCallBenchmark.otherEnd(EncryptionMeasurement.class, cluster);
     try (EchoNode plain = new EchoNode("asking", cluster);
         EchoNode secret = encrypted("asking", cluster)) {
       for (int inFlight : List.of(1, 64)) {
@@ -38,7 +39,8 @@ public final class EncryptionMeasurement {
       }
       compareJoins(cluster);
     } finally {
-      server.destroy();
+      server.terminate();
+      server.awaitExit();
     }
   }
 

@@ -14,9 +14,9 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
-import java.io.IOException;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,30 +62,19 @@ public final class ManyNamesMeasurement {
     }
   }
 
-  private static void run() throws IOException, InterruptedException {
-    List<Process> nodes = new ArrayList<>();
+  private static void run() {
+    List<LaunchedProcess> nodes = new ArrayList<>();
     for (int number = 0; number < NODES; number++) {
-      nodes.add(new ProcessBuilder(
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-              "-Xmx1g",
-              "-cp",
-              System.getProperty("java.class.path"),
-              ManyNamesMeasurement.class.getName(),
-              "names-" + ProcessHandle.current().pid(),
-              Integer.toString(number))
-          .redirectError(ProcessBuilder.Redirect.INHERIT)
+      nodes.add(Launcher.jvm(
+              ManyNamesMeasurement.class, "names-" + ProcessHandle.current().pid(), number)
+          .options("-Xmx1g")
+          .answering()
           .start());
     }
-    for (Process node : nodes) {
-      node.inputReader()
-          .lines()
-          .takeWhile(line -> !line.equals("done"))
-          .forEach(System.out::println);
+    for (LaunchedProcess node : nodes) {
+      node.lines().takeWhile(line -> !line.equals("done")).forEach(System.out::println);
     }
-    for (Process node : nodes) {
-      node.getOutputStream().close();
-      node.waitFor();
-    }
+    nodes.forEach(LaunchedProcess::close);
   }
 
   private static ClusterSupervisor node(String cluster, int number) {

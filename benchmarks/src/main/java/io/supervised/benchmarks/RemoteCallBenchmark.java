@@ -1,8 +1,9 @@
 package io.supervised.benchmarks;
 
 import io.supervised.Child;
-import java.io.File;
-import java.io.IOException;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ public final class RemoteCallBenchmark {
       serve(cluster);
       return;
     }
-    Process server = otherEnd(RemoteCallBenchmark.class, cluster);
+    LaunchedProcess server = otherEnd(RemoteCallBenchmark.class, cluster);
     try (RawChannel raw = new RawChannel(1);
         EchoNode node = new EchoNode("asking", cluster)) {
       Address other = raw.other();
@@ -37,21 +38,16 @@ public final class RemoteCallBenchmark {
         compare(inFlight, n -> raw.ask(other, n), n -> ask(echo, n, inFlight));
       }
     } finally {
-      server.destroy();
+      server.terminate();
+      server.awaitExit();
     }
   }
 
   /** A process that serves what this one asks. */
-  static Process otherEnd(Class<?> main, String cluster) throws IOException {
-    return new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
-            "-Xmx512m",
-            "-cp",
-            System.getProperty("java.class.path"),
-            main.getName(),
-            cluster)
-        .redirectErrorStream(true)
-        .redirectOutput(new File(System.getProperty("java.io.tmpdir"), cluster + ".log"))
+  static LaunchedProcess otherEnd(Class<?> main, String cluster) {
+    return Launcher.jvm(main, cluster)
+        .options("-Xmx512m")
+        .log(Path.of(System.getProperty("java.io.tmpdir"), cluster + ".log"))
         .start();
   }
 

@@ -17,6 +17,8 @@ import io.supervised.Child;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
@@ -125,8 +127,8 @@ public final class TelemetryMeasurement {
     }
     Map<Calls, List<Double>> ratios = new EnumMap<>(Calls.class);
     for (int pair = 0; pair < PAIRS; pair++) {
-      try (OtherProcess without = process("without");
-          OtherProcess with = process(WITH)) {
+      try (LaunchedProcess without = process("without");
+          LaunchedProcess with = process(WITH)) {
         for (Calls calls : Calls.values()) {
           double ratio = compare(calls, without, with);
           System.out.printf(Locale.ROOT, "%s: %.3f times as many%n", calls, ratio);
@@ -148,12 +150,15 @@ public final class TelemetryMeasurement {
         ratios.get(ratios.size() - 1));
   }
 
-  private static OtherProcess process(String kind) {
-    return new OtherProcess(List.of("-Xmx1g"), TelemetryMeasurement.class, kind);
+  private static LaunchedProcess process(String kind) {
+    return Launcher.jvm(TelemetryMeasurement.class, kind)
+        .options("-Xmx1g")
+        .answering()
+        .start();
   }
 
   /** The median of short runs, so that noise on the machine affects both variants. */
-  private static double compare(Calls calls, OtherProcess without, OtherProcess with) {
+  private static double compare(Calls calls, LaunchedProcess without, LaunchedProcess with) {
     List<Double> ratios = new ArrayList<>();
     for (int turn = 0; turn <= TURNS; turn++) {
       double usual = Double.parseDouble(without.ask(calls.name()));

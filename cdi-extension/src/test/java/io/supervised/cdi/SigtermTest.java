@@ -9,11 +9,11 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,7 +36,7 @@ class SigtermTest {
   void a_node_of_a_process_that_is_told_to_end_leaves_in_order() throws Exception {
     try (Application stays = Application.start(PORT, Map.of(), Waiter.class)) {
       Path log = folder.resolve("log");
-      Process process = start(log);
+      LaunchedProcess process = start(log);
       try {
         Supervisor supervisor = stays.get(Supervisor.class);
         await().atMost(START).until(() -> supervisor.nodes().size() == 2);
@@ -47,7 +47,7 @@ class SigtermTest {
                 .find("waiter@ends")
                 .map(ChildInfo::state)
                 .equals(Optional.of(ChildState.ACTIVE)));
-        process.destroy();
+        process.terminate();
         await().atMost(SOON).until(() -> !process.isAlive());
         assertThat(Files.readString(log)).contains("Waiter stops");
         await()
@@ -55,21 +55,20 @@ class SigtermTest {
             .untilAsserted(
                 () -> assertThat(supervisor.nodes()).containsExactly(supervisor.localNode()));
       } finally {
-        process.destroyForcibly();
+        process.kill();
       }
     }
   }
 
-  private static Process start(Path log) throws IOException {
-    return TestJvm.with(
+  private static LaunchedProcess start(Path log) {
+    return Launcher.quickJvm(Main.class)
+        .options(
             "-Dsupervised.node.name=ends",
             "-Dsupervised.transport.port=" + PORT,
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,
             "-Dsupervised.cluster.name=extension-test",
-            "-Dsupervised.node.start-timeout=PT2M", // the machine may be busy with other things
-            Main.class.getName())
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
+            "-Dsupervised.node.start-timeout=PT2M") // the machine may be busy with other things
+        .log(log)
         .start();
   }
 

@@ -7,10 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.NodeDown;
 import io.supervised.event.NodeUp;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -39,11 +40,11 @@ class StatefulSetTest {
   Path folder;
 
   private final Map<String, String> addresses = new TreeMap<>();
-  private final Map<String, Process> pods = new TreeMap<>();
+  private final Map<String, LaunchedProcess> pods = new TreeMap<>();
 
   @AfterEach
   void stop() {
-    pods.values().forEach(Process::destroyForcibly);
+    LaunchedProcess.killAll(pods.values());
   }
 
   @Test
@@ -53,7 +54,7 @@ class StatefulSetTest {
       start("shop-" + number, "127.0.0.1" + number);
     }
     awaitMembers(ALL, START);
-    requireNonNull(pods.remove("shop-1")).destroyForcibly().waitFor();
+    requireNonNull(pods.remove("shop-1")).kill();
     awaitMembers("[shop-0, shop-2]", SOON);
     start("shop-1", "127.0.0.19");
     awaitMembers(ALL, START);
@@ -89,7 +90,8 @@ class StatefulSetTest {
             .collect(Collectors.joining()));
     pods.put(
         name,
-        TestJvm.with(
+        Launcher.quickJvm(Main.class)
+            .options(
                 "-Djdk.net.hosts.file=" + folder.resolve("hosts"),
                 "-Dsun.net.inetaddr.ttl=-1",
                 "-Dsupervised.node.name=" + name,
@@ -97,10 +99,8 @@ class StatefulSetTest {
                 "-Dsupervised.transport.bind-address=" + name + ".shop-nodes",
                 "-Dsupervised.transport.port=" + PORT,
                 "-Dsupervised.transport.secret=known-to-these-pods",
-                "-Dsupervised.node.start-timeout=PT2M", // the machine may be busy with other things
-                Main.class.getName())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile())
+                "-Dsupervised.node.start-timeout=PT2M") // the machine may be busy with other things
+            .log(folder.resolve(name + ".log"))
             .start());
   }
 

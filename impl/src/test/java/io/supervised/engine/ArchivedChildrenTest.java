@@ -40,6 +40,7 @@ import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
+import io.supervised.launcher.DatabaseKind;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -124,7 +125,7 @@ class ArchivedChildrenTest {
   @Test
   @Tag("processes")
   void archived_children_survive_a_failover_a_restart_and_a_purge_on_mariadb() throws Exception {
-    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.MARIADB)) {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.MARIADB)) {
       table = server.pool();
       ClusterSupervisor node = failOverAndRestart();
       archive(NAMES, node);

@@ -1,23 +1,20 @@
 package io.supervised.benchmarks.moves;
 
-import io.supervised.benchmarks.OtherProcess;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A node in a process of its own, seen from here. */
 final class NodeProcess implements Node {
 
-  private final OtherProcess process;
+  private final LaunchedProcess process;
 
   /** One that has joined. */
   NodeProcess(String name, String cluster, Path departures, int children) {
-    process = new OtherProcess(
-        List.of("-Xmx512m", "-Dconcurrent=" + Integer.getInteger("concurrent", 4)),
-        NodeMain.class,
-        name,
-        cluster,
-        departures.toString(),
-        Integer.toString(children));
+    process = Launcher.jvm(NodeMain.class, name, cluster, departures, children)
+        .options("-Xmx512m", "-Dconcurrent=" + Integer.getInteger("concurrent", 4))
+        .answering()
+        .start();
     process.answer();
   }
 

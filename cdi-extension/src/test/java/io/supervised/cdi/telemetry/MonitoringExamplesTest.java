@@ -18,11 +18,11 @@ import io.supervised.Supervised;
 import io.supervised.cdi.Application;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.Launcher;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,19 +171,12 @@ class MonitoringExamplesTest {
     promtool("check", Files.writeString(folder.resolve("dashboard.yml"), rules));
   }
 
-  private static void promtool(String command, Path rules)
-      throws IOException, InterruptedException {
-    Optional<Path> program = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(directory -> Path.of(directory, "promtool"))
-        .filter(Files::isExecutable)
-        .findFirst();
+  private static void promtool(String command, Path rules) {
+    Optional<Path> program = Launcher.find("promtool");
     assumeTrue(program.isPresent(), "needs promtool of Prometheus on the PATH");
-    Process process = new ProcessBuilder(
-            program.orElseThrow().toString(), command, "rules", rules.toString())
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+    Launcher.Result result =
+        Launcher.program(program.orElseThrow(), command, "rules", rules).run();
+    assertThat(result.exitCode()).as(result.output()).isZero();
   }
 
   private static Set<String> matches(String regex, String text) {

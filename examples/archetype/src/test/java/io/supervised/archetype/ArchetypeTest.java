@@ -4,6 +4,7 @@ import static java.net.http.HttpRequest.BodyPublishers.noBody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.launcher.LaunchedProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -95,7 +96,7 @@ class ArchetypeTest {
     }
   }
 
-  private record Node(Process maven, int port, Path log) {}
+  private record Node(LaunchedProcess maven, int port, Path log) {}
 
   private static Node start(IsolatedMaven maven, Path project, int number) throws IOException {
     int port = IntStream.range(0, 100)

@@ -2,12 +2,15 @@ package io.supervised.archetype;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +24,7 @@ final class IsolatedMaven implements AutoCloseable {
   private static final Path ROOT = Path.of("../..");
 
   private final Path repository;
-  private final List<Process> started = new ArrayList<>();
+  private final List<LaunchedProcess> started = new ArrayList<>();
 
   IsolatedMaven(Path repository) throws IOException {
     this.repository = repository;
@@ -61,40 +64,38 @@ final class IsolatedMaven implements AutoCloseable {
   }
 
   /** Runs Maven to its end, and fails with the log unless it succeeds. */
-  void run(Path directory, Path log, String... arguments) throws IOException, InterruptedException {
-    Process maven = start(directory, log, arguments);
-    boolean succeeded = maven.waitFor(10, TimeUnit.MINUTES) && maven.exitValue() == 0;
+  void run(Path directory, Path log, String... arguments) throws IOException {
+    LaunchedProcess maven = start(directory, log, arguments);
+    boolean succeeded = maven.awaitExit(Duration.ofMinutes(10)) && maven.awaitExit() == 0;
     assertThat(succeeded).withFailMessage("%s", Files.readString(log)).isTrue();
   }
 
-  Process start(Path directory, Path log, String... arguments) throws IOException {
+  LaunchedProcess start(Path directory, Path log, String... arguments) {
     List<String> command = new ArrayList<>(List.of(
         System.getProperty("supervised.tck.maven"), "-B", "-Dmaven.repo.local=" + repository));
     if (System.getProperty("supervised.tck.maven-mode").equals("offline=true")) {
       command.add("-o");
     }
     command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command)
-        .directory(directory.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile());
-    // For short runs, compiling well takes longer than it saves.
-    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
-    // If the user exports MAVEN_OPTS, it also holds the collector of .mvn/jvm.config.
-    builder
-        .environment()
-        .computeIfPresent("MAVEN_OPTS", (name, set) -> set.replaceAll("-XX:\\+Use\\w+GC", ""));
-    Process maven = builder.start();
+    LaunchedProcess maven = Launcher.program(command)
+        .in(directory)
+        .log(log)
+        // For short runs, compiling well takes longer than it saves.
+        .environment(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"))
+        // If the user exports MAVEN_OPTS, it also holds the collector of .mvn/jvm.config.
+        .editEnvironment(all -> all.computeIfPresent(
+            "MAVEN_OPTS", (name, set) -> set.replaceAll("-XX:\\+Use\\w+GC", "")))
+        .start();
     started.add(maven);
     return maven;
   }
 
   /** Sends {@code kill -9} to a run of Maven and the server that it has started. */
-  static void kill(Process maven) {
-    List<ProcessHandle> servers = maven.descendants().toList();
+  static void kill(LaunchedProcess maven) {
+    List<ProcessHandle> servers = maven.handle().descendants().toList();
     servers.forEach(ProcessHandle::destroyForcibly);
     servers.forEach(server -> server.onExit().join());
-    maven.destroyForcibly().onExit().join();
+    maven.kill();
   }
 
   @Override

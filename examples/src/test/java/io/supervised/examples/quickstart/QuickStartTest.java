@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -48,11 +51,11 @@ class QuickStartTest {
 
   @Test
   void one_screen_shows_that_the_tallies_survive_a_kill_and_a_join() throws Exception {
-    Process launcher = launch(temporary.resolve("texts"), 300);
+    LaunchedProcess launcher = launch(temporary.resolve("texts"), 300);
 
-    assertThat(launcher.waitFor(600, SECONDS)).as(this::output).isTrue();
+    assertThat(launcher.awaitExit(Duration.ofSeconds(600))).as(this::output).isTrue();
 
-    assertThat(launcher.exitValue()).as(this::output).isZero();
+    assertThat(launcher.awaitExit()).as(this::output).isZero();
     assertThat(output())
         .containsSubsequence("24 text files", "kill -9", "@NodeDown", "moved to dee", "All is well")
         .containsPattern("failed over within .* with [1-9][0-9,]* words")
@@ -68,10 +71,10 @@ class QuickStartTest {
 
   @Test
   void the_nodes_end_when_their_launcher_is_killed() throws Exception {
-    Process launcher = launch(temporary.resolve("texts"), 1000);
+    LaunchedProcess launcher = launch(temporary.resolve("texts"), 1000);
     await().atMost(60, SECONDS).until(() -> nodesOf(launcher.pid()).size() == 3);
 
-    launcher.destroyForcibly().waitFor();
+    launcher.kill();
 
     await().atMost(60, SECONDS).until(() -> nodesOf(launcher.pid()).isEmpty());
   }
@@ -79,11 +82,11 @@ class QuickStartTest {
   @Test
   void a_folder_that_does_not_exist_ends_it_before_anything_starts() throws Exception {
     Path absent = temporary.resolve("absent");
-    Process launcher = launch(absent, 60);
+    LaunchedProcess launcher = launch(absent, 60);
 
-    assertThat(launcher.waitFor(120, SECONDS)).isTrue();
+    assertThat(launcher.awaitExit(Duration.ofSeconds(120))).isTrue();
 
-    assertThat(launcher.exitValue()).isEqualTo(Failure.BAD_INPUT);
+    assertThat(launcher.awaitExit()).isEqualTo(Failure.BAD_INPUT);
     assertThat(output().strip().lines())
         .singleElement()
         .asString()
@@ -91,21 +94,19 @@ class QuickStartTest {
     assertThat(temporary.resolve("logs")).doesNotExist();
   }
 
-  private Process launch(Path folder, int paceMillis) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-Xmx64m",
-        "-Dfolder=" + folder,
-        "-Dquick-start.pace=" + paceMillis,
-        "-Dquick-start.port=" + TestPorts.draw(),
-        "-Dquick-start.logs=" + temporary.resolve("logs"),
-        QuickStart.class.getName());
-    builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    Process launcher =
-        builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    launchers.add(launcher.toHandle());
+  private LaunchedProcess launch(Path folder, int paceMillis) {
+    LaunchedProcess launcher = Launcher.jvm(QuickStart.class)
+        .options(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Xmx64m",
+            "-Dfolder=" + folder,
+            "-Dquick-start.pace=" + paceMillis,
+            "-Dquick-start.port=" + TestPorts.draw(),
+            "-Dquick-start.logs=" + temporary.resolve("logs"))
+        .log(output)
+        .start();
+    launchers.add(launcher.handle());
     return launcher;
   }
 

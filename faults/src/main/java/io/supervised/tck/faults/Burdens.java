@@ -1,5 +1,7 @@
 package io.supervised.tck.faults;
 
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +14,7 @@ import java.util.List;
 final class Burdens {
 
   private final Path filler;
-  private final List<Process> running = new ArrayList<>();
+  private final List<LaunchedProcess> running = new ArrayList<>();
 
   /**
    * Makes none yet.
@@ -34,26 +36,19 @@ final class Burdens {
   }
 
   private void start(Duration length, String... burden) {
-    List<String> command = new ArrayList<>(List.of("timeout", length.toMillis() / 1000.0 + "s"));
-    command.addAll(List.of(burden));
-    try {
-      running.add(new ProcessBuilder(command)
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start());
-    } catch (IOException missing) {
-      throw new UncheckedIOException(missing);
-    }
+    running.add(Launcher.program("timeout", length.toMillis() / 1000.0 + "s", List.of(burden))
+        .discardOutput()
+        .start());
   }
 
   boolean isAny() {
-    return running.stream().anyMatch(Process::isAlive);
+    return running.stream().anyMatch(LaunchedProcess::isAlive);
   }
 
   /** Ends all of them, and returns when they have. */
   void end() {
-    running.forEach(Process::destroy); // which 'timeout' hands on
-    running.forEach(burden -> burden.onExit().join());
+    running.forEach(LaunchedProcess::terminate); // which 'timeout' hands on
+    running.forEach(LaunchedProcess::awaitExit);
     running.clear();
     try {
       Files.deleteIfExists(filler);

@@ -1,13 +1,11 @@
 package io.supervised.tck.faults;
 
 import io.supervised.engine.admin.AdminCommand;
+import io.supervised.launcher.Launcher;
 import io.supervised.tck.faults.check.Interruption;
 import io.supervised.tck.faults.check.Interruptions;
 import io.supervised.tck.faults.network.Network;
 import io.supervised.tck.faults.schedule.FaultKind;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -30,8 +28,7 @@ record Explanations(int named, List<String> missed, int forgotten, int harmless)
   }
 
   /** Asks the nodes in turns, each on its own host. */
-  static Explanations ask(Interruptions faults, ClusterOptions options, Network network)
-      throws IOException, InterruptedException {
+  static Explanations ask(Interruptions faults, ClusterOptions options, Network network) {
     List<String> missed = new ArrayList<>();
     int turn = 0;
     for (Interruption fault : faults.longest()) {
@@ -46,23 +43,17 @@ record Explanations(int named, List<String> missed, int forgotten, int harmless)
   }
 
   /** What the command line says of that moment. */
-  private static String answer(Interruption fault, List<String> host, int port)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(host);
-    command.addAll(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC",
-        AdminCommand.class.getName(),
-        "explain",
-        fault.child(),
-        "--at=" + fault.at(),
-        "--url=http://127.0.0.1:" + port));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    Process asking = builder.start();
-    String said = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return asking.waitFor() == 0
+  private static String answer(Interruption fault, List<String> host, int port) {
+    Launcher.Result asked = Launcher.quickJvm(
+            AdminCommand.class,
+            "explain",
+            fault.child(),
+            "--at=" + fault.at(),
+            "--url=http://127.0.0.1:" + port)
+        .behind(host)
+        .run();
+    String said = asked.output();
+    return asked.exitCode() == 0
         ? said.lines().filter(line -> line.startsWith("then ")).findFirst().orElse(said)
         : said;
   }

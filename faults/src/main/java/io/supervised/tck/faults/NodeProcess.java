@@ -1,7 +1,8 @@
 package io.supervised.tck.faults;
 
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Signal;
 import io.supervised.tck.faults.history.Life;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -14,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeProcess {
 
   private final Life life;
-  private final Process process;
+  private final LaunchedProcess process;
   private final CompletableFuture<Void> end;
-  private @Nullable Process stutter;
+  private @Nullable LaunchedProcess stutter;
   private boolean paused;
   private boolean leaving;
 
@@ -25,10 +26,10 @@ final class NodeProcess {
    *
    * @param told hears of its exit code when it has ended
    */
-  NodeProcess(Life life, Process process, IntConsumer told) {
+  NodeProcess(Life life, LaunchedProcess process, IntConsumer told) {
     this.life = life;
     this.process = process;
-    this.end = process.onExit().thenAccept(ended -> told.accept(ended.exitValue()));
+    this.end = process.onExit().thenAccept(told::accept);
   }
 
   Life life() {
@@ -54,37 +55,33 @@ final class NodeProcess {
   /** Stops it for a moment, again and again; not while it is paused. Ends by itself. */
   void stutter(Duration length) {
     steady();
-    stutter = Signals.stutter(pid(), length);
+    stutter = Stutter.start(pid(), length);
   }
 
   /** Ends all stuttering. */
   void steady() {
     if (stutter != null) {
-      stutter.destroyForcibly().onExit().join();
-      Signals.send(Signals.CONTINUE, pid());
+      stutter.kill();
+      Signal.CONT.send(pid());
       stutter = null;
     }
   }
 
   void pause() {
     steady();
-    Signals.send(Signals.STOP, pid());
+    Signal.STOP.send(pid());
     paused = true;
   }
 
   void resume() {
-    Signals.send(Signals.CONTINUE, pid());
+    Signal.CONT.send(pid());
     paused = false;
   }
 
   /** The end of its input is the sign to leave. */
   void askToLeave() {
     leaving = true;
-    try {
-      process.getOutputStream().close();
-    } catch (IOException gone) {
-      leaving = true; // it has ended already, which is what it was asked for
-    }
+    process.closeInput();
   }
 
   /** Whether it has ended in time and its end was reported; false if this thread is interrupted first. */

@@ -1,10 +1,9 @@
 package io.supervised.tck.faults;
 
+import io.supervised.launcher.Signal;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
 import io.supervised.tck.faults.history.Life;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,12 +25,10 @@ final class Nodes implements AutoCloseable {
   private final EventLog log;
   private final Map<Integer, NodeProcess> processes = new TreeMap<>();
   private final Map<Integer, Integer> launches = new HashMap<>();
-  private final Thread hook = new Thread(this::killQuietly, "end-of-nodes");
 
   Nodes(NodeCommand command, EventLog log) {
     this.command = command;
     this.log = log;
-    Runtime.getRuntime().addShutdownHook(hook);
   }
 
   /** Starts a node, unless it runs. */
@@ -42,15 +39,12 @@ final class Nodes implements AutoCloseable {
     Life life =
         new Life(NodeCommand.name(node), Integer.toString(launches.merge(node, 1, Integer::sum)));
     log.write(EventKind.LAUNCHED, life.toString(), null, why);
-    try {
-      NodeProcess process = new NodeProcess(
-          life,
-          command.start(node, life),
-          code -> log.write(EventKind.EXITED, life.toString(), null, Integer.toString(code)));
-      processes.put(node, process);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    processes.put(
+        node,
+        new NodeProcess(
+            life,
+            command.start(node, life),
+            code -> log.write(EventKind.EXITED, life.toString(), null, Integer.toString(code))));
   }
 
   /** Kills nodes in one blow and returns when they are dead. */
@@ -59,7 +53,7 @@ final class Nodes implements AutoCloseable {
         nodes.stream().map(this::running).flatMap(Optional::stream).toList();
     victims.forEach(victim -> log.write(EventKind.KILL, victim.life().toString(), null, why));
     if (!victims.isEmpty()) {
-      Signals.send(Signals.KILL, victims.stream().mapToLong(NodeProcess::pid).toArray());
+      Signal.KILL.send(victims.stream().mapToLong(NodeProcess::pid).toArray());
     }
     for (NodeProcess victim : victims) {
       if (!victim.awaitEnd(TIME_TO_DIE)) {
@@ -110,7 +104,7 @@ final class Nodes implements AutoCloseable {
   void dumpThreads() throws InterruptedException {
     long[] pids = pids();
     if (pids.length > 0) {
-      Signals.send(Signals.QUIT, pids);
+      Signal.QUIT.send(pids);
       TimeUnit.MILLISECONDS.sleep(TIME_TO_WRITE.toMillis()); // nothing tells that they have
     }
   }
@@ -155,17 +149,9 @@ final class Nodes implements AutoCloseable {
         .toArray();
   }
 
-  private void killQuietly() {
-    long[] pids = pids();
-    if (pids.length > 0) {
-      Signals.send(Signals.KILL, pids);
-    }
-  }
-
   /** Kills what still runs, and waits until the ends are written down. */
   @Override
   public void close() {
     kill(List.copyOf(processes.keySet()), "end");
-    Runtime.getRuntime().removeShutdownHook(hook);
   }
 }

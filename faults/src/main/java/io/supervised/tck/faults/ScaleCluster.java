@@ -114,7 +114,7 @@ final class ScaleCluster implements AutoCloseable {
     return added;
   }
 
-  void stop(List<AppProcess> leaving) throws InterruptedException {
+  void stop(List<AppProcess> leaving) {
     AppCluster.stop(leaving);
     nodes.removeAll(leaving);
     AppCluster.awaitBalanced(nodes);

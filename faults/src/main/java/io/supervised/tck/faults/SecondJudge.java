@@ -1,5 +1,6 @@
 package io.supervised.tck.faults;
 
+import io.supervised.launcher.Launcher;
 import io.supervised.tck.faults.check.Rule;
 import io.supervised.tck.faults.check.Violation;
 import io.supervised.tck.faults.order.CallOrder;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Has Lincheck judge the calls of a history, in a JVM of its own. */
 final class SecondJudge {
@@ -18,28 +18,22 @@ final class SecondJudge {
   private SecondJudge() {}
 
   /** What it finds; also that it came to no end. */
-  static List<Violation> judge(Path folder) throws IOException, InterruptedException {
+  static List<Violation> judge(Path folder) throws IOException {
     Path findings = folder.resolve("order.txt");
     Path log = folder.resolve("order.log");
-    ProcessBuilder builder = new ProcessBuilder(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx512m",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+EnableDynamicAgentLoading",
-        "-Dlincheck.logLevel=ERROR",
-        CallOrder.class.getName(),
-        folder.toString(),
-        findings.toString());
-    builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    Process judge =
-        builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    if (!judge.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-      judge.destroyForcibly().waitFor();
-    }
-    return judge.exitValue() == 0
+    int exitCode = Launcher.jvm(CallOrder.class, folder, findings)
+        .options(
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+EnableDynamicAgentLoading",
+            "-Dlincheck.logLevel=ERROR")
+        .log(log)
+        .start()
+        .awaitExitOrKill(LIMIT);
+    return exitCode == 0
         ? Files.readAllLines(findings).stream().map(SecondJudge::violation).toList()
-        : List.of(violation("no answer: exit code " + judge.exitValue() + ", see " + log));
+        : List.of(violation("no answer: exit code " + exitCode + ", see " + log));
   }
 
   private static Violation violation(String what) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.DatabaseKind;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class ScaleOutTest {
   @Test
   void a_cluster_grows_and_shrinks_through_postgresql_without_a_failed_or_lost_call(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path results) throws Exception {
-    try (DatabaseServer database = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
+    try (DatabaseServer database = new DatabaseServer(DatabaseKind.POSTGRESQL)) {
       long verified = ScaleOutRun.run(
           "--jdbc-url=" + database.url(),
           "--nodes=3",

@@ -8,7 +8,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.supervised.engine.admin.http.Json;
 import io.supervised.engine.testing.TestTimeouts;
-import java.io.File;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -27,13 +28,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Drives one tab of a headless Chromium through the DevTools protocol. The browser can reach only 127.0.0.1, and accepts each confirmation. */
 public final class Chromium implements AutoCloseable, WebSocket.Listener {
 
   private final Path profile;
-  private final Process process;
+  private final LaunchedProcess process;
   private final Map<String, CompletableFuture<Map<String, String>>> replies =
       new ConcurrentHashMap<>();
   private final List<String> errors = new CopyOnWriteArrayList<>();
@@ -46,14 +46,11 @@ public final class Chromium implements AutoCloseable, WebSocket.Listener {
   public static Optional<Path> executable() {
     return Optional.ofNullable(System.getProperty("chromium"))
         .map(Path::of)
-        .or(() -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .flatMap(directory ->
-                Stream.of("chromium", "google-chrome").map(name -> Path.of(directory, name)))
-            .filter(Files::isExecutable)
-            .findFirst());
+        .or(() -> Launcher.find("chromium"))
+        .or(() -> Launcher.find("google-chrome"));
   }
 
-  public Chromium(Path profile) throws IOException {
+  public Chromium(Path profile) {
     List<String> command = new ArrayList<>(List.of(
         executable().orElseThrow().toString(),
         "--headless",
@@ -74,10 +71,7 @@ public final class Chromium implements AutoCloseable, WebSocket.Listener {
       command.add("--no-sandbox");
     }
     this.profile = profile;
-    this.process = new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .start();
+    this.process = Launcher.program(command).discardOutput().start();
   }
 
   public void open(String url) {
@@ -218,8 +212,6 @@ public final class Chromium implements AutoCloseable, WebSocket.Listener {
 
   @Override
   public void close() {
-    List<ProcessHandle> helpers = process.descendants().toList();
-    process.destroyForcibly().onExit().join();
-    helpers.forEach(ProcessHandle::destroyForcibly);
+    process.killWithDescendants();
   }
 }

@@ -9,8 +9,9 @@ import io.supervised.ChildSpec;
 import io.supervised.Supervised;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,12 +38,12 @@ class HeapBombTest {
 
   private final int port = TestPorts.draw();
   private final ClusterSupervisor here = HeapBomb.start("here", port);
-  private @Nullable Process small;
+  private @Nullable LaunchedProcess small;
 
   @AfterEach
   void end_all() {
     if (small != null) {
-      small.destroyForcibly();
+      small.kill();
     }
     here.close();
   }
@@ -81,10 +82,10 @@ class HeapBombTest {
     }
   }
 
-  private Process start(String name) throws IOException {
-    return TestJvm.with("-Xmx64m", HeapBomb.class.getName(), name, Integer.toString(port))
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve(name + ".log").toFile())
+  private LaunchedProcess start(String name) {
+    return Launcher.quickJvm(HeapBomb.class, name, port)
+        .options("-Xmx64m")
+        .log(folder.resolve(name + ".log"))
         .start();
   }
 }

@@ -10,14 +10,14 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -70,14 +70,13 @@ class SystemLocaleTest {
 
   @Test
   void nodes_start_whatever_the_language_of_the_machine() throws Exception {
-    ProcessBuilder builder = TestJvm.with(
-            "-Xmx128m", TwoNodes.class.getName(), Integer.toString(TestPorts.draw()))
-        .redirectErrorStream(true);
-    builder.environment().put("LC_ALL", "C.UTF-8");
-    builder.environment().put("LANGUAGE", "de"); // translates also where no German locale was made
-    Process jvm = builder.start();
-    String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(jvm.waitFor()).as(output).isZero();
+    Launcher.Result jvm = Launcher.quickJvm(TwoNodes.class, TestPorts.draw())
+        .options("-Xmx128m")
+        // LANGUAGE translates also where no German locale was made
+        .environment(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "de"))
+        .run();
+    String output = jvm.output();
+    assertThat(jvm.exitCode()).as(output).isZero();
     List<String> printed = output.lines().filter(line -> line.startsWith("= ")).toList();
     assertThat(printed).as(output).hasSize(2).last().isEqualTo("= a and b");
     assumeFalse(

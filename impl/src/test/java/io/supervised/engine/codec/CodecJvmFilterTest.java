@@ -3,9 +3,8 @@ package io.supervised.engine.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestJvm;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,11 +42,11 @@ class CodecJvmFilterTest {
 
   @Test
   void calls_work_if_the_jvm_filter_rejects_everything() throws Exception {
-    Process jvm = TestJvm.with("-Xmx32m", "-Djdk.serialFilter=!*", Calls.class.getName())
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(jvm.waitFor()).as(output).isZero();
+    Launcher.Result jvm = Launcher.quickJvm(Calls.class)
+        .options("-Xmx32m", "-Djdk.serialFilter=!*")
+        .run();
+    String output = jvm.output();
+    assertThat(jvm.exitCode()).as(output).isZero();
     assertThat(output.lines())
         .containsExactly("forbidden", "order true", "java.io.IOException: disk");
   }

@@ -17,15 +17,14 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.Launcher;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InvalidClassException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -141,16 +140,12 @@ class JvmSerialFilterTest {
   @Test
   void children_are_started_and_called_despite_a_filter_that_rejects_all_classes()
       throws Exception {
-    Process jvm = TestJvm.with(
-            "-Xmx128m",
-            "-Djdk.serialFilter=!*",
-            TwoNodes.class.getName(),
-            Integer.toString(TestPorts.draw()))
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    Launcher.Result jvm = Launcher.quickJvm(TwoNodes.class, TestPorts.draw())
+        .options("-Xmx128m", "-Djdk.serialFilter=!*")
+        .run();
+    String output = jvm.output();
     String lines = "[Line[article=pen, due=Optional[1970-01-01]]]";
-    assertThat(jvm.waitFor()).as(output).isZero();
+    assertThat(jvm.exitCode()).as(output).isZero();
     assertThat(output.lines().filter(line -> line.startsWith("= ")).map(line -> line.substring(2)))
         .as(output)
         .containsExactly(

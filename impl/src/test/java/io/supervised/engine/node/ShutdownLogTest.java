@@ -5,10 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestNodes;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.supervised.launcher.Launcher;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,12 +18,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class ShutdownLogTest {
 
   @Test
-  void a_node_that_stops_in_a_shutdown_hook_logs_its_departure() throws IOException {
-    Process node = TestJvm.with("-Xmx128m", ShutdownLogTest.class.getName())
-        .redirectErrorStream(true)
-        .start();
-    assertThat(new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .containsOnlyOnce("SUPV00002");
+  void a_node_that_stops_in_a_shutdown_hook_logs_its_departure() {
+    Launcher.Result node =
+        Launcher.quickJvm(ShutdownLogTest.class).options("-Xmx128m").run();
+    assertThat(node.output()).containsOnlyOnce("SUPV00002");
   }
 
   /** Stops a node after the shutdown hook of {@code java.util.logging} has removed the handlers. */

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,7 +21,7 @@ public final class ProcessCluster implements AutoCloseable {
 
   private final Path folder;
   private final int callers;
-  private final Map<String, Process> processes = new LinkedHashMap<>();
+  private final Map<String, LaunchedProcess> processes = new LinkedHashMap<>();
   private final ClusterSupervisor localNode;
   private final int port = TestPorts.draw();
   private int started;
@@ -35,7 +37,7 @@ public final class ProcessCluster implements AutoCloseable {
       }
       awaitMembers();
       await().atMost(START).until(this::allHaveChildren);
-    } catch (IOException | RuntimeException failed) {
+    } catch (RuntimeException failed) {
       close(); // or its processes keep running and join those of the next test
       throw failed;
     }
@@ -59,13 +61,13 @@ public final class ProcessCluster implements AutoCloseable {
   }
 
   /** Kills the oldest process with SIGKILL, and returns once it is no longer a member. */
-  public void killOne() throws InterruptedException {
-    requireNonNull(processes.remove(oldest())).destroyForcibly().waitFor();
+  public void killOne() {
+    requireNonNull(processes.remove(oldest())).kill();
     awaitMembers();
   }
 
   /** Starts one more process, and returns when it runs its share of the children. */
-  public void startOne() throws IOException {
+  public void startOne() {
     spawn();
     awaitMembers();
     await().atMost(START).until(this::allHaveChildren);
@@ -91,25 +93,20 @@ public final class ProcessCluster implements AutoCloseable {
         && where.equals(localNode.explain(child).candidates().stream().findFirst());
   }
 
-  private void spawn() throws IOException {
+  private void spawn() {
     String name = "p" + started;
     started++;
-    Process process = TestJvm.with(
-            "-Xmx128m",
-            RecordingProcess.class.getName(),
-            name,
-            folder.toString(),
-            Integer.toString(callers),
-            Integer.toString(port))
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve(name + ".log").toFile())
-        .start();
-    processes.put(name, process);
+    processes.put(
+        name,
+        Launcher.quickJvm(RecordingProcess.class, name, folder, callers, port)
+            .options("-Xmx128m")
+            .log(folder.resolve(name + ".log"))
+            .start());
   }
 
   @Override
   public void close() {
     localNode.close();
-    processes.values().forEach(Process::destroyForcibly);
+    LaunchedProcess.killAll(processes.values());
   }
 }

@@ -1,10 +1,7 @@
 package io.supervised.tck.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
+import io.supervised.launcher.Launcher;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,20 +65,6 @@ final class Jvm {
   }
 
   private Stream<String> ask(String... command) {
-    List<String> line = new ArrayList<>(List.of(jcmd.toString(), Long.toString(pid)));
-    line.addAll(List.of(command));
-    try {
-      Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-      if (process.waitFor() != 0) {
-        throw new IllegalStateException(line + ": " + said);
-      }
-      return said.lines();
-    } catch (IOException failed) {
-      throw new IllegalStateException("jcmd does not run", failed);
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      return Stream.of();
-    }
+    return Launcher.program(jcmd, pid, List.of(command)).runChecked().lines();
   }
 }

@@ -1,7 +1,6 @@
 package io.supervised.tck.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.supervised.launcher.Launcher;
 import io.supervised.tck.server.Server.MissingException;
 import java.io.File;
 import java.io.IOException;
@@ -85,22 +84,18 @@ public final class Maven {
     }
     command.add("-Dmaven.repo.local=" + repository());
     command.addAll(List.of(arguments));
+    Launcher launcher = Launcher.program(command).in(ServerFiles.made(ServerFiles.work()));
+    Launcher.Result maven;
     try {
-      Process maven = new ProcessBuilder(command)
-          .directory(ServerFiles.made(ServerFiles.work()).toFile())
-          .redirectErrorStream(true)
-          .start();
-      String said = new String(maven.getInputStream().readAllBytes(), UTF_8);
-      if (maven.waitFor() != 0) {
-        onFailure.accept(said);
-        throw new MissingException(wanted + " can't be taken from a Maven repository: "
-            + said.lines().filter(line -> line.contains("ERROR")).findFirst().orElse(said));
-      }
-    } catch (IOException failed) {
-      throw new MissingException("Maven does not run here: " + failed.getMessage());
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      throw new MissingException("interrupted");
+      maven = launcher.run();
+    } catch (UncheckedIOException failed) {
+      throw new MissingException("Maven does not run here: " + failed.getCause());
+    }
+    if (maven.exitCode() != 0) {
+      String said = maven.output();
+      onFailure.accept(said);
+      throw new MissingException(wanted + " can't be taken from a Maven repository: "
+          + said.lines().filter(line -> line.contains("ERROR")).findFirst().orElse(said));
     }
   }
 

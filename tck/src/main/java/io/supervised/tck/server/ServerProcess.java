@@ -1,10 +1,13 @@
 package io.supervised.tck.server;
 
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import io.supervised.tck.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,9 +25,9 @@ final class ServerProcess {
   private static final String UNVERIFIED =
       " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
-  private final Process script;
+  private final LaunchedProcess script;
 
-  private ServerProcess(Process script) {
+  private ServerProcess(LaunchedProcess script) {
     this.script = script;
   }
 
@@ -37,13 +40,12 @@ final class ServerProcess {
   }
 
   private static ServerProcess start(Launch launch, Path log, String options) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(launch.command())
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    builder.environment().put("JAVA_TOOL_OPTIONS", options);
-    builder.environment().putAll(launch.environment());
-    Process script = builder.start();
-    script.getOutputStream().close();
+    LaunchedProcess script = Launcher.program(launch.command())
+        .environment(Map.of("JAVA_TOOL_OPTIONS", options))
+        .environment(launch.environment())
+        .appendLog(log)
+        .start();
+    script.closeInput();
     return new ServerProcess(script);
   }
 
@@ -57,11 +59,12 @@ final class ServerProcess {
 
   /** The deepest JVM: a script may be one too, as GlassFish's is. */
   private ProcessHandle jvm() {
-    List<ProcessHandle> all = script.descendants().filter(ServerProcess::isJava).toList();
+    List<ProcessHandle> all =
+        script.handle().descendants().filter(ServerProcess::isJava).toList();
     return all.stream()
         .filter(java -> java.descendants().noneMatch(ServerProcess::isJava))
         .findFirst()
-        .orElse(script.toHandle());
+        .orElse(script.handle());
   }
 
   private static boolean isJava(ProcessHandle process) {
@@ -84,9 +87,7 @@ final class ServerProcess {
 
   /** Leaves nothing behind. */
   void end() {
-    script.descendants().forEach(ProcessHandle::destroyForcibly);
-    script.destroyForcibly();
-    await(script.toHandle());
+    script.killWithDescendants();
   }
 
   private static void await(ProcessHandle process) {

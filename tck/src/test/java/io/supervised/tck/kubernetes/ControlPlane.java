@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
-import java.io.File;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,15 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Runs etcd, the API server and the workload controllers on loopback. Without a kubelet, pods are admitted but never run. */
 final class ControlPlane implements AutoCloseable {
-
-  record Result(int exitCode, String output) {}
 
   private static final String KUBECONFIG = """
       apiVersion: v1
@@ -36,7 +34,7 @@ final class ControlPlane implements AutoCloseable {
       """;
 
   private final Path folder;
-  private final List<Process> servers = new ArrayList<>();
+  private final List<LaunchedProcess> servers = new ArrayList<>();
 
   ControlPlane(Path folder) {
     this.folder = folder;
@@ -94,13 +92,12 @@ final class ControlPlane implements AutoCloseable {
   }
 
   /** Runs kubectl with space-separated arguments and a standard input. */
-  Result kubectl(String arguments, String input) throws IOException, InterruptedException {
-    Process process = command(
+  Launcher.Result kubectl(String arguments, String input) throws IOException {
+    Launcher.Result result = command(
             "kubectl", ("--kubeconfig=kubeconfig --request-timeout=2m " + arguments).split(" ", -1))
-        .redirectInput(Files.writeString(folder.resolve("input"), input).toFile())
-        .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Result(process.waitFor(), output.strip());
+        .input(Files.writeString(folder.resolve("input"), input))
+        .run();
+    return new Launcher.Result(result.exitCode(), result.output().strip());
   }
 
   /** Repeats a kubectl command until its output contains the pattern. */
@@ -110,33 +107,27 @@ final class ControlPlane implements AutoCloseable {
         .pollInterval(Duration.ofMillis(300))
         .failFast(
             "a server has exited; see the logs in " + folder,
-            () -> !servers.stream().allMatch(Process::isAlive))
+            () -> !servers.stream().allMatch(LaunchedProcess::isAlive))
         .untilAsserted(() -> assertThat(kubectl(arguments, "").output()).containsPattern(pattern));
   }
 
-  private void serve(String program, String... arguments) throws IOException {
-    servers.add(command(program, arguments)
-        .redirectOutput(folder.resolve(program + ".log").toFile())
-        .start());
+  private void serve(String program, String... arguments) {
+    servers.add(
+        command(program, arguments).log(folder.resolve(program + ".log")).start());
   }
 
-  private ProcessBuilder command(String program, String... arguments) {
-    Optional<Path> found = Stream.of(System.getenv()
-            .getOrDefault("KUBERNETES_BIN", System.getenv("PATH"))
-            .split(File.pathSeparator, -1))
-        .map(directory -> Path.of(directory, program).toAbsolutePath())
-        .filter(Files::isExecutable)
-        .findFirst();
+  private Launcher command(String program, String... arguments) {
+    Optional<Path> found = Launcher.find(
+        program, System.getenv().getOrDefault("KUBERNETES_BIN", System.getenv("PATH")));
     assumeTrue(found.isPresent(), program + " is not installed");
-    ProcessBuilder builder = new ProcessBuilder(found.orElseThrow().toString());
-    builder.command().addAll(List.of(arguments));
-    builder.environment().clear(); // the programs must never find the developer's own cluster
-    builder.environment().put("HOME", folder.toString());
-    return builder.directory(folder.toFile()).redirectErrorStream(true);
+    return Launcher.program(found.orElseThrow(), List.of(arguments))
+        .editEnvironment(Map::clear) // the programs must never find the developer's own cluster
+        .environment(Map.of("HOME", folder.toString()))
+        .in(folder);
   }
 
   @Override
   public void close() {
-    servers.forEach(server -> server.destroyForcibly().onExit().join());
+    servers.forEach(LaunchedProcess::kill);
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.tck.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ class ManifestsTest {
     return result.output();
   }
 
-  private ControlPlane.Result kubectl(String arguments, String input) throws Exception {
+  private Launcher.Result kubectl(String arguments, String input) throws Exception {
     return kubernetes.kubectl("-n " + namespace + " " + arguments, input);
   }
 

@@ -3,6 +3,7 @@ package io.supervised.tck.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.launcher.DatabaseKind;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.faults.Folders;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class ProductionCluster implements AutoCloseable {
     Folders.clear(folder);
     Path war = application.pack(ServerFiles.made(folder));
     String recipe = ProductionGuide.block(server.recipeHeading());
-    postgres = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    postgres = new DatabaseServer(DatabaseKind.POSTGRESQL);
     production = new Production(
         war,
         ClassFiles.sourceOf(org.postgresql.Driver.class),

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.engine.admin.Chromium;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,11 +37,11 @@ class QuarkusExampleTest {
   private final int first = ports.servers();
   private final int second = first + 1;
   private final HttpClient http = HttpClient.newHttpClient();
-  private final List<Process> started = new ArrayList<>();
+  private final List<LaunchedProcess> started = new ArrayList<>();
 
   @AfterEach
   void stop() {
-    started.forEach(QuarkusExampleTest::kill);
+    started.forEach(LaunchedProcess::kill);
     ports.close();
   }
 
@@ -47,8 +49,8 @@ class QuarkusExampleTest {
   void the_page_follows_all_orders_while_either_node_is_killed() throws Exception {
     assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
     build();
-    Process serving = start(first);
-    Process other = start(second);
+    LaunchedProcess serving = start(first);
+    LaunchedProcess other = start(second);
     try (Chromium page = new Chromium(folder.resolve("browser"))) {
       page.open("http://127.0.0.1:" + first);
       page.awaitText("#connection", "Live");
@@ -64,7 +66,7 @@ class QuarkusExampleTest {
       assertThat(put(declined, "Grace", "TEA", 2)).isEqualTo(409);
       assertThat(put(UUID.randomUUID(), "Grace", "TEA", -1)).isEqualTo(400);
 
-      kill(serving);
+      serving.kill();
       page.awaitText("#connection", "Reconnecting");
       page.screenshot(folder.resolve("1-disconnected.png"));
       place("Alan", "COFFEE", 21);
@@ -75,7 +77,7 @@ class QuarkusExampleTest {
       List.of("Barbara", "Edsger", "Frances", "Tony").forEach(name -> place(name, "TEAPOT", 1));
       page.awaitText("article", "Tony", "Paid");
       page.screenshot(folder.resolve("2-packing.png"));
-      kill(other);
+      other.kill();
       await().atMost(START).until(() -> count(page, "article .good"), "5"::equals);
 
       // Exactly 16 teapots are left, unless a release was lost or a reservation repeated.
@@ -102,10 +104,10 @@ class QuarkusExampleTest {
     }
   }
 
-  private Process start(int port) throws IOException {
+  private LaunchedProcess start(int port) {
     Path log = folder.resolve("node-" + started.size() + ".log");
-    Process node = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    LaunchedProcess node = Launcher.program(
+            Launcher.JAVA,
             "-Xmx256m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -114,9 +116,8 @@ class QuarkusExampleTest {
             "-Dsupervised.call.deadline=1m",
             "-jar",
             "target/quarkus-app/quarkus-run.jar")
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
+        .in(folder)
+        .log(log)
         .start();
     started.add(node);
     await(log.toString())
@@ -124,10 +125,6 @@ class QuarkusExampleTest {
         .failFast(() -> !node.isAlive())
         .until(() -> Files.readString(log).contains("Listening on"));
     return node;
-  }
-
-  private static void kill(Process node) {
-    node.destroyForcibly().onExit().join();
   }
 
   private static String count(Chromium page, String selector) {

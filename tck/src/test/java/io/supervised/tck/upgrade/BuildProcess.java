@@ -1,20 +1,17 @@
 package io.supervised.tck.upgrade;
 
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
-import java.io.BufferedReader;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A {@link BuildNode} in a process of its own. */
@@ -28,36 +25,28 @@ final class BuildProcess implements AutoCloseable {
   record Site(int port, Path logs) {}
 
   private final String name;
-  private final Process process;
-  private final PrintWriter orders;
-  private final BufferedReader answers;
+  private final LaunchedProcess process;
 
-  private BuildProcess(String node, String classPath, Site site, int formatLevel, String... options)
-      throws IOException {
+  private BuildProcess(
+      String node, String classPath, Site site, int formatLevel, String... options) {
     name = node;
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx128m",
-        "-Dsupervised.node.name=" + node,
-        "-Dsupervised.cluster.name=upgrade-test",
-        "-Dsupervised.cluster.format-level=" + formatLevel,
-        "-Dsupervised.transport.port=" + site.port(),
-        "-Dsupervised.transport.port-range=" + TestPorts.NODES,
-        // the machine may be busy with other things
-        "-Dsupervised.call.deadline=PT1M",
-        "-Dsupervised.node.start-timeout=PT2M",
-        "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
-        "-cp",
-        classPath));
-    command.addAll(TestJvm.QUICK_START);
-    command.addAll(List.of(options));
-    command.add(BuildNode.class.getName());
-    process = new ProcessBuilder(command)
-        .redirectError(site.logs().resolve(node + ".log").toFile())
+    process = Launcher.quickJvm(BuildNode.class)
+        .options(
+            "-Xmx128m",
+            "-Dsupervised.node.name=" + node,
+            "-Dsupervised.cluster.name=upgrade-test",
+            "-Dsupervised.cluster.format-level=" + formatLevel,
+            "-Dsupervised.transport.port=" + site.port(),
+            "-Dsupervised.transport.port-range=" + TestPorts.NODES,
+            // the machine may be busy with other things
+            "-Dsupervised.call.deadline=PT1M",
+            "-Dsupervised.node.start-timeout=PT2M",
+            "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
+            List.of(options))
+        .classPath(classPath)
+        .answering()
+        .log(site.logs().resolve(node + ".log"))
         .start();
-    orders = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
-    answers =
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
   }
 
   /** The options for database discovery, partitioned state, TLS and a strict store. */
@@ -91,8 +80,8 @@ final class BuildProcess implements AutoCloseable {
     return joined(new BuildProcess(node, previousClassPath(), site, formatLevel, options), site);
   }
 
-  private static BuildProcess joined(BuildProcess started, Site site) throws IOException {
-    String first = started.answers.readLine();
+  private static BuildProcess joined(BuildProcess started, Site site) {
+    String first = started.process.readLine().orElse("nothing");
     if (!"ready".equals(first)) {
       started.kill();
       throw new IllegalStateException("said " + first + " instead of ready; see " + site.logs());
@@ -131,35 +120,19 @@ final class BuildProcess implements AutoCloseable {
 
   /** The answer to an order. */
   String ask(String order) {
-    orders.println(order);
-    try {
-      String answer = answers.readLine();
-      return answer == null ? "ended" : answer;
-    } catch (IOException ended) {
-      return "ended";
-    }
+    process.send(order);
+    return process.readLine().orElse("ended");
   }
 
   /** Ends it with SIGKILL. */
   void kill() {
-    try {
-      process.destroyForcibly().waitFor();
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-    }
+    process.kill();
   }
 
   /** Lets it leave in order. */
   @Override
   public void close() {
-    orders.close();
-    try {
-      if (!process.waitFor(60, TimeUnit.SECONDS)) {
-        kill();
-      }
-    } catch (InterruptedException stop) {
-      kill();
-      Thread.currentThread().interrupt();
-    }
+    process.closeInput();
+    process.awaitExitOrKill(Duration.ofSeconds(60));
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class ProductionUpgradeTest {
 
   @BeforeEach
   void startDatabase() throws IOException {
-    server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    server = new DatabaseServer(DatabaseKind.POSTGRESQL);
     site = new BuildProcess.Site(TestPorts.draw(), logs);
   }
 

@@ -9,6 +9,7 @@ import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.DatabaseKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -315,7 +316,7 @@ class RollingUpgradeTest {
 
   @Test
   void a_strict_database_store_passes_from_the_previous_build_to_this_one() throws IOException {
-    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL)) {
       String[] store = {
         "-D" + Database.URL + "=" + server.url(),
         "-Dsupervised.store.data-source=" + Database.NAME,
@@ -363,7 +364,7 @@ class RollingUpgradeTest {
   @Test
   void a_production_cluster_that_holds_the_format_level_returns_to_the_previous_build()
       throws IOException {
-    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL)) {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL)) {
       String[] here = BuildProcess.production(server, "127.0.0.1");
       String[] there = BuildProcess.production(server, "127.0.0.2");
       int held = BuildProcess.PREVIOUS_LEVEL;

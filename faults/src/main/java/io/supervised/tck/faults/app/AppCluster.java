@@ -1,5 +1,6 @@
 package io.supervised.tck.faults.app;
 
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.awaitility.Awaitility;
 public final class AppCluster implements AutoCloseable {
 
   private final Path folder;
-  private final List<String> jvmOptions;
+  private final int heapMegabytes;
   private final Map<String, String> settings;
   private final List<String> beans;
   private final List<AppProcess> started = new ArrayList<>();
@@ -36,20 +37,7 @@ public final class AppCluster implements AutoCloseable {
     this.folder = folder;
     this.settings = Map.copyOf(settings);
     this.beans = Stream.of(beans).map(Class::getName).toList();
-    this.jvmOptions = new ArrayList<>(List.of(
-        "-Xmx" + heapMegabytes + "m",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-XX:MetaspaceSize=128m",
-        "-XX:+UnlockDiagnosticVMOptions",
-        "-XX:-BytecodeVerificationRemote",
-        "-XX:+ExitOnOutOfMemoryError",
-        "-Dorg.jboss.logging.provider=jdk",
-        "-Djava.util.logging.manager=" + ShutdownLogManager.class.getName(),
-        "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n"));
-    Stream.of(System.getProperty("app.jvm", "").split(" ", -1))
-        .filter(option -> !option.isEmpty())
-        .forEach(jvmOptions::add);
+    this.heapMegabytes = heapMegabytes;
   }
 
   /** Starts a node with additional settings, and returns before it has joined. */
@@ -67,18 +55,18 @@ public final class AppCluster implements AutoCloseable {
         .forEach(key -> properties.put(key, System.getProperty(key)));
     properties.put("supervised.node.name", name);
 
-    List<String> command = new ArrayList<>(prefix);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmOptions);
-    properties.forEach((key, value) -> command.add("-D" + key + "=" + value));
-    command.add(AppNode.class.getName());
-    command.addAll(beans);
-
     Path log = Files.createDirectories(folder).resolve(name + ".log");
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    AppProcess node = new AppProcess(name, builder.start(), log);
+    Launcher launcher = Launcher.quickJvm(AppNode.class, beans)
+        .options(
+            "-Xmx" + heapMegabytes + "m",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Dorg.jboss.logging.provider=jdk",
+            "-Djava.util.logging.manager=" + ShutdownLogManager.class.getName(),
+            "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n")
+        .optionsFrom("app.jvm");
+    properties.forEach((key, value) -> launcher.options("-D" + key + "=" + value));
+    AppProcess node =
+        new AppProcess(name, launcher.behind(prefix).answering().appendLog(log).start(), log);
     started.add(node);
     return node;
   }
@@ -103,11 +91,9 @@ public final class AppCluster implements AutoCloseable {
   }
 
   /** Shuts these nodes down gracefully and concurrently. */
-  public static void stop(List<AppProcess> nodes) throws InterruptedException {
+  public static void stop(List<AppProcess> nodes) {
     nodes.forEach(AppProcess::terminate);
-    for (AppProcess node : nodes) {
-      node.awaitExit();
-    }
+    nodes.forEach(AppProcess::awaitExit);
   }
 
   @Override

@@ -1,11 +1,9 @@
 package io.supervised.tck.faults.app;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
+import io.supervised.launcher.LaunchedProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -18,11 +16,11 @@ public final class AppProcess {
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final String name;
-  private final Process process;
+  private final LaunchedProcess process;
   private final Path log;
   private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
 
-  AppProcess(String name, Process process, Path log) {
+  AppProcess(String name, LaunchedProcess process, Path log) {
     this.name = name;
     this.process = process;
     this.log = log;
@@ -33,16 +31,13 @@ public final class AppProcess {
 
   private void readReplies() {
     String other = ""; // the JVM reports an OutOfMemoryError on this stream
-    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-      for (String line = output.readLine(); line != null; line = output.readLine()) {
-        if (line.startsWith(AppNode.REPLY) || line.startsWith(AppNode.FAILURE)) {
-          replies.add(line);
-        } else {
-          other = line;
-        }
+    for (Iterator<String> lines = process.lines().iterator(); lines.hasNext(); ) {
+      String line = lines.next();
+      if (line.startsWith(AppNode.REPLY) || line.startsWith(AppNode.FAILURE)) {
+        replies.add(line);
+      } else {
+        other = line;
       }
-    } catch (IOException closed) {
-      other = closed.toString();
     }
     replies.add("exited. " + other);
   }
@@ -71,11 +66,7 @@ public final class AppProcess {
 
   /** Sends a command without waiting, so that several nodes can work concurrently. */
   public void send(Object... words) {
-    try {
-      Writer input = process.outputWriter(StandardCharsets.UTF_8);
-      input.write(Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
-      input.flush();
-    } catch (IOException closed) {
+    if (!process.send(Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ")))) {
       throw failure("accepts no commands " + replies);
     }
   }
@@ -96,32 +87,29 @@ public final class AppProcess {
 
   /** Returns the CPU time of the whole process since its start. */
   public Duration cpu() {
-    return process.info().totalCpuDuration().orElseThrow(() -> failure("exited"));
+    return process.handle().info().totalCpuDuration().orElseThrow(() -> failure("exited"));
   }
 
   /** Sends SIGTERM without waiting. */
   void terminate() {
-    process.toHandle().destroy(); // Process.destroy would also close the input
+    process.terminate();
   }
 
-  void awaitExit() throws InterruptedException {
-    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+  void awaitExit() {
+    if (!process.awaitExit(TIMEOUT)) {
       throw failure("did not exit within " + TIMEOUT);
     }
   }
 
   /** Sends SIGTERM and waits for the graceful shutdown. */
-  public void stop() throws InterruptedException {
+  public void stop() {
     terminate();
     awaitExit();
   }
 
   /** Sends SIGKILL and waits for the exit. */
   public void kill() {
-    // onExit waits by process id, which another process may have taken since this one has ended.
-    if (process.isAlive()) {
-      process.destroyForcibly().onExit().join();
-    }
+    process.kill();
   }
 
   private IllegalStateException failure(String fact) {

@@ -3,13 +3,13 @@ package io.supervised.tck.faults.large;
 import com.zaxxer.hikari.HikariDataSource;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.launcher.DatabaseProcess;
 import io.supervised.tck.faults.CommandLine;
 import io.supervised.tck.faults.ExitCode;
 import io.supervised.tck.faults.Folders;
 import io.supervised.tck.faults.app.AppCluster;
 import io.supervised.tck.faults.app.AppNode;
 import io.supervised.tck.faults.app.AppProcess;
-import io.supervised.tck.faults.production.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,8 @@ public final class LargeStoreRun {
 
   private void inPostgres(AppCluster cluster, Seeder seeder)
       throws IOException, InterruptedException {
-    try (PostgresServer server = new PostgresServer(port + 9, folder.resolve("postgresql.log"));
+    try (DatabaseProcess server =
+            DatabaseProcess.postgresql(port + 9, folder.resolve("postgresql.log"));
         HikariDataSource pool = new HikariDataSource()) {
       pool.setJdbcUrl(server.url());
       storeOf = node -> Map.of(

@@ -1,5 +1,7 @@
 package io.supervised.tck.faults.network;
 
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ final class Distance implements AutoCloseable {
 
   private final Shell shell;
   private final Names names;
-  private final List<Process> programs = new ArrayList<>();
+  private final List<LaunchedProcess> programs = new ArrayList<>();
   private final List<String> links = new ArrayList<>();
 
   Distance(Shell shell, Names names) {
@@ -50,7 +52,7 @@ final class Distance implements AutoCloseable {
           folder + ":tap://" + names.farTap(node),
           "-d",
           Double.toString((double) roundTrip.toMillis() / CABLES));
-    } catch (IOException missing) {
+    } catch (IOException | UncheckedIOException missing) {
       throw new CommandFailedException(
           List.of("vde_switch", "wirefilter"), String.valueOf(missing.getMessage()), missing);
     }
@@ -62,11 +64,8 @@ final class Distance implements AutoCloseable {
   }
 
   /** Such a program ends when nobody writes to it any more, so also with this process. */
-  private void start(String... command) throws IOException {
-    programs.add(new ProcessBuilder(command)
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start());
+  private void start(String... command) {
+    programs.add(Launcher.program(List.of(command)).discardOutput().start());
   }
 
   private static void await(Path file) {
@@ -81,7 +80,8 @@ final class Distance implements AutoCloseable {
 
   @Override
   public void close() {
-    programs.forEach(Process::destroy);
+    programs.forEach(LaunchedProcess::terminate);
+    programs.forEach(LaunchedProcess::closeInput);
     links.forEach(link -> shell.succeeds("ip", "link", "del", link));
   }
 }

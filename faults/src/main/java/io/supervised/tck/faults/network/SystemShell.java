@@ -1,7 +1,7 @@
 package io.supervised.tck.faults.network;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.supervised.launcher.Launcher;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /** The shell of this machine. */
@@ -11,19 +11,14 @@ final class SystemShell implements Shell {
   public String run(String... command) {
     List<String> words = List.of(command);
     try {
-      Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      int code = process.waitFor();
-      if (code != 0) {
-        throw new CommandFailedException(words, "exit code " + code + ", " + told.strip(), null);
+      Launcher.Result result = Launcher.program(words).run();
+      if (result.exitCode() != 0) {
+        throw new CommandFailedException(
+            words, "exit code " + result.exitCode() + ", " + result.output().strip(), null);
       }
-      return told;
-    } catch (IOException missing) {
-      throw new CommandFailedException(words, String.valueOf(missing.getMessage()), missing);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailedException(words, "interrupted", interrupted);
+      return result.output();
+    } catch (UncheckedIOException missing) {
+      throw new CommandFailedException(words, String.valueOf(missing.getCause()), missing);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.tck.faults.production;
 
-import io.supervised.tck.faults.Signals;
+import io.supervised.launcher.Signal;
 import io.supervised.tck.faults.app.AppProcess;
 import io.supervised.tck.faults.production.CallRecord.Call;
 import java.time.Duration;
@@ -74,15 +74,15 @@ final class LoadedNode {
   }
 
   void freeze(Duration length) throws InterruptedException {
-    Signals.send(Signals.STOP, process.pid());
+    Signal.STOP.send(process.pid());
     try {
       TimeUnit.NANOSECONDS.sleep(length.toNanos());
     } finally {
-      Signals.send(Signals.CONTINUE, process.pid());
+      Signal.CONT.send(process.pid());
     }
   }
 
-  void stop() throws InterruptedException {
+  void stop() {
     ending = true;
     process.stop();
   }
@@ -91,8 +91,7 @@ final class LoadedNode {
   static void kill(List<LoadedNode> nodes) {
     nodes.forEach(LoadedNode::checkHealthy);
     nodes.forEach(node -> node.ending = true);
-    Signals.send(
-        Signals.KILL, nodes.stream().mapToLong(node -> node.process.pid()).toArray());
+    Signal.KILL.send(nodes.stream().mapToLong(node -> node.process.pid()).toArray());
     nodes.forEach(node -> node.process.kill());
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.tck.faults.production;
 
+import io.supervised.launcher.DatabaseProcess;
 import io.supervised.tck.faults.CommandLine;
 import io.supervised.tck.faults.ExitCode;
 import io.supervised.tck.faults.app.AppCluster;
@@ -56,7 +57,7 @@ public final class ProductionRun {
     SCALE_IN
   }
 
-  private final PostgresServer database;
+  private final DatabaseProcess database;
   private final AppCluster processes;
   private final Random random;
   private final CallRecord record;
@@ -64,7 +65,7 @@ public final class ProductionRun {
   private final long begun = System.nanoTime();
   private int started;
 
-  private ProductionRun(PostgresServer database, AppCluster processes, int seed) {
+  private ProductionRun(DatabaseProcess database, AppCluster processes, int seed) {
     this.database = database;
     this.processes = processes;
     this.random = new Random(seed);
@@ -85,7 +86,7 @@ public final class ProductionRun {
     Path folder = Files.createTempDirectory(
         Files.createDirectories(Path.of(line.text("results", "target/production"))), "run-");
     System.out.println("Logs: " + folder.toAbsolutePath());
-    try (PostgresServer database = new PostgresServer(
+    try (DatabaseProcess database = DatabaseProcess.postgresql(
             line.number("database-port", 17_432, 1024), folder.resolve("postgresql.log"));
         AppCluster processes = new AppCluster(
             folder, HEAP_MEGABYTES, settings(database, port), Order.class, OrderCommands.class)) {
@@ -107,7 +108,7 @@ public final class ProductionRun {
   }
 
   /** Database discovery implies partitioned state and the tie-breaker, and the secret implies TLS. */
-  private static Map<String, String> settings(PostgresServer database, int port) {
+  private static Map<String, String> settings(DatabaseProcess database, int port) {
     return Map.of(
         AppNode.JDBC_URL,
         database.url(),
@@ -173,7 +174,7 @@ public final class ProductionRun {
       case DATABASE_RESTART -> {
         database.stop(random.nextBoolean());
         TimeUnit.MILLISECONDS.sleep(random.nextInt(10_000));
-        database.start();
+        database.startAgain();
       }
       case LAGGING_COPY -> {
         copyAndLag();

@@ -1,5 +1,6 @@
 package io.supervised.tck.faults.transfers;
 
+import io.supervised.launcher.DatabaseProcess;
 import io.supervised.tck.faults.app.AppCluster;
 import io.supervised.tck.faults.app.AppNode;
 import io.supervised.tck.faults.app.AppProcess;
@@ -8,7 +9,6 @@ import io.supervised.tck.faults.network.Link;
 import io.supervised.tck.faults.network.Loopback;
 import io.supervised.tck.faults.network.Namespaces;
 import io.supervised.tck.faults.network.Network;
-import io.supervised.tck.faults.production.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,12 +39,11 @@ final class TransferCluster implements AutoCloseable {
   private final Path folder;
   private final TransferQueue queue;
   private final Network network;
-  private final @Nullable PostgresServer database;
+  private final @Nullable DatabaseProcess database;
   private final AppCluster processes;
   private final Map<Integer, TransferClient> clients = new TreeMap<>();
 
-  TransferCluster(TransferOptions options, Path folder, TransferQueue queue)
-      throws IOException, InterruptedException {
+  TransferCluster(TransferOptions options, Path folder, TransferQueue queue) throws IOException {
     this.nodes = IntStream.rangeClosed(1, options.nodes()).boxed().toList();
     this.folder = folder;
     this.queue = queue;
@@ -53,7 +52,7 @@ final class TransferCluster implements AutoCloseable {
         ? namespaces(options.database() ? server : options.nodes())
         : new Loopback();
     this.database = options.database()
-        ? new PostgresServer(
+        ? DatabaseProcess.postgresql(
             network.address(server),
             network.prefix(server),
             options.port() + options.nodes() + DATABASE_PORT_GAP,
@@ -174,7 +173,7 @@ final class TransferCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     killAll();
     processes.close();
     try {

@@ -3,7 +3,8 @@ package io.supervised.tck.faults.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.BufferedReader;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,7 @@ class RealNetworkTest {
   private static final Duration FAR = Duration.ofMillis(100);
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private final List<Process> processes = new ArrayList<>();
-  private final List<BufferedReader> answers = new ArrayList<>();
+  private final List<LaunchedProcess> processes = new ArrayList<>();
 
   @Test
   void links_are_cut_in_one_direction_and_mended_and_nothing_is_left() throws IOException {
@@ -38,7 +38,7 @@ class RealNetworkTest {
         start(network);
         cutAndMend(network);
       } finally {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        LaunchedProcess.killAll(processes);
       }
     }
     Awaitility.await().atMost(LIMIT).untilAsserted(() -> assertThat(ours()).isEmpty());
@@ -57,35 +57,26 @@ class RealNetworkTest {
         assertThat(reaches(network, new Link(1, 2))).isTrue();
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(FAR);
       } finally {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        LaunchedProcess.killAll(processes);
       }
     }
     Awaitility.await().atMost(LIMIT).untilAsserted(() -> assertThat(ours()).isEmpty());
   }
 
-  private void start(Network network) throws IOException {
+  private void start(Network network) {
     for (int node = 1; node <= NODES; node++) {
-      List<String> command = new ArrayList<>(network.prefix(node));
-      command.addAll(List.of(
-          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-          "-Xmx32m",
-          "-XX:+UseSerialGC",
-          "-cp",
-          System.getProperty("java.class.path"),
-          Peer.class.getName(),
-          network.address(node)));
-      Process process = new ProcessBuilder(command)
-          .redirectError(ProcessBuilder.Redirect.INHERIT)
-          .start();
-      processes.add(process);
-      answers.add(process.inputReader());
+      processes.add(Launcher.jvm(Peer.class, network.address(node))
+          .options("-Xmx32m", "-XX:+UseSerialGC")
+          .behind(network.prefix(node))
+          .answering()
+          .start());
     }
-    for (BufferedReader answer : answers) {
-      assertThat(answer.readLine()).startsWith("listening");
+    for (LaunchedProcess process : processes) {
+      assertThat(process.answer()).startsWith("listening");
     }
   }
 
-  private void cutAndMend(Network network) throws IOException {
+  private void cutAndMend(Network network) {
     becomesReachable(network, new Link(1, 2));
     Link twoToOne = new Link(2, 1);
     network.cut(twoToOne);
@@ -110,11 +101,8 @@ class RealNetworkTest {
     Awaitility.await().atMost(LIMIT).until(() -> reaches(network, link));
   }
 
-  private boolean reaches(Network network, Link link) throws IOException {
-    var questions = processes.get(link.from() - 1).outputWriter();
-    questions.write(network.address(link.to()) + "\n");
-    questions.flush();
-    return Boolean.parseBoolean(answers.get(link.from() - 1).readLine());
+  private boolean reaches(Network network, Link link) {
+    return Boolean.parseBoolean(processes.get(link.from() - 1).ask(network.address(link.to())));
   }
 
   private static List<String> ours() throws IOException {

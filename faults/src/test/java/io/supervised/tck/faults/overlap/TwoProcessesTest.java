@@ -3,7 +3,9 @@ package io.supervised.tck.faults.overlap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
-import java.io.BufferedReader;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
+import io.supervised.launcher.Signal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,38 +27,25 @@ class TwoProcessesTest {
   Path folder;
 
   private Path file;
-  private Process second;
-  private BufferedReader told;
+  private LaunchedProcess second;
 
   @BeforeEach
-  void start() throws IOException {
+  void start() {
     file = folder.resolve(OverlapDetector.FILE_NAME);
-    second = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx32m",
-            "-XX:+UseSerialGC",
-            "-cp",
-            System.getProperty("java.class.path"),
-            SecondProcess.class.getName(),
-            file.toString(),
-            Integer.toString(EFFECTS))
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
+    second = Launcher.jvm(SecondProcess.class, file, EFFECTS)
+        .options("-Xmx32m", "-XX:+UseSerialGC")
+        .answering()
         .start();
-    told = second.inputReader();
-    assertThat(told.readLine()).isEqualTo("in");
+    assertThat(second.answer()).isEqualTo("in");
   }
 
   @AfterEach
   void end() {
-    second.destroyForcibly().onExit().join();
+    second.kill();
   }
 
   private Attendant activate() throws IOException {
     return OverlapDetector.open(file, 1).activate(0, new Token(1, "p", 2, 0), seen::add);
-  }
-
-  private void signal(String signal) throws IOException, InterruptedException {
-    new ProcessBuilder("kill", signal, Long.toString(second.pid())).start().waitFor();
   }
 
   @Test
@@ -67,17 +56,16 @@ class TwoProcessesTest {
   }
 
   @Test
-  void a_stopped_one_is_found_with_its_state() throws IOException, InterruptedException {
-    signal("-STOP");
+  void a_stopped_one_is_found_with_its_state() throws IOException {
+    Signal.STOP.send(second.pid());
     Awaitility.await().until(() -> ProcessId.state(second.pid()).equals("T"));
     activate();
     assertThat(seen).extracting(Intruder::state).containsExactly("T");
   }
 
   @Test
-  void a_killed_one_is_not_found() throws IOException, InterruptedException {
-    signal("-KILL");
-    second.waitFor();
+  void a_killed_one_is_not_found() throws IOException {
+    second.kill();
     activate();
     assertThat(seen).isEmpty();
   }
@@ -88,7 +76,7 @@ class TwoProcessesTest {
     for (int effect = 0; effect < EFFECTS; effect++) {
       here.effect();
     }
-    assertThat(told.readLine()).isEqualTo("done");
+    assertThat(second.answer()).isEqualTo("done");
     OverlapDetector detector = OverlapDetector.open(file, 1);
     assertThat(detector.taken() + detector.refused()).isEqualTo(2L * EFFECTS);
     assertThat(detector.taken()).isGreaterThanOrEqualTo(EFFECTS);

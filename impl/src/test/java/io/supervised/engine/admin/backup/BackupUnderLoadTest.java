@@ -15,6 +15,7 @@ import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
+import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -50,7 +51,7 @@ class BackupUnderLoadTest {
   void each_child_has_at_least_what_was_acknowledged_before_the_backup(@TempDir Path directory)
       throws IOException {
     Path file = directory.resolve("backup");
-    try (DatabaseServer database = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    try (DatabaseServer database = new DatabaseServer(DatabaseKind.POSTGRESQL);
         BackupCluster target = new BackupCluster("load-target")) {
       int[] before = backUpUnderLoad(directory, file);
       UnaryOperator<ClusterOptions> stored = options -> options.with(

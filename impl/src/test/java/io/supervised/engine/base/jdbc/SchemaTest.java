@@ -10,6 +10,7 @@ import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.launcher.DatabaseKind;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.sql.Connection;
@@ -69,13 +70,13 @@ class SchemaTest {
   @ParameterizedTest
   @EnumSource
   @Tag("processes")
-  void real_servers_accept_their_script(DatabaseServer.Kind kind) throws Exception {
+  void real_servers_accept_their_script(DatabaseKind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       runScript(kind.name(), server.source());
       assertThatMarksWork(server.source());
       assertThatMissingKeyIsFound(
           server.source(),
-          kind == DatabaseServer.Kind.POSTGRESQL
+          kind == DatabaseKind.POSTGRESQL
               ? "CONSTRAINT supervised_generation_pkey"
               : "PRIMARY KEY");
     }

@@ -12,6 +12,7 @@ import io.supervised.engine.core.message.Effect;
 import io.supervised.engine.core.message.Input.TableRead;
 import io.supervised.engine.core.message.Time;
 import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.launcher.DatabaseKind;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -37,7 +38,7 @@ class JdbcNodeTableTest {
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   @Tag("processes")
-  void a_server_keeps_the_contract(DatabaseServer.Kind kind) throws Exception {
+  void a_server_keeps_the_contract(DatabaseKind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       assertContract(server.source());
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.launcher.DatabaseKind;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ class TieBreakerDatabaseServerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void two_halves_agree_on_one_winner_and_cluster_names_are_case_sensitive(DatabaseServer.Kind kind)
+  void two_halves_agree_on_one_winner_and_cluster_names_are_case_sensitive(DatabaseKind kind)
       throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind);
         ConcurrentProposers nodes = new ConcurrentProposers()) {
@@ -39,7 +40,7 @@ class TieBreakerDatabaseServerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void a_hanging_server_times_out_and_is_used_again_once_it_resumes(DatabaseServer.Kind kind)
+  void a_hanging_server_times_out_and_is_used_again_once_it_resumes(DatabaseKind kind)
       throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       JdbcTieBreaker asking = new JdbcTieBreaker(server::source, "shop", Duration.ofMillis(500));

@@ -14,7 +14,8 @@ import io.supervised.engine.core.message.Message;
 import io.supervised.engine.core.message.Time;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.TestJvm;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -198,14 +199,14 @@ class LifeSocketTest {
   @Test
   void a_killed_process_is_detected() throws Exception {
     try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG)) {
-      Process neighbour = process();
+      LaunchedProcess neighbour = process();
       try {
         await().atMost(SOON).until(() -> hasEvent(node, "met"));
         node.events.clear();
-        neighbour.destroyForcibly().waitFor(30, TimeUnit.SECONDS);
+        neighbour.kill();
         await().atMost(SOON).until(() -> node.events.contains(TestNetwork.refused(there)));
       } finally {
-        neighbour.destroyForcibly();
+        neighbour.kill();
       }
     }
   }
@@ -214,14 +215,10 @@ class LifeSocketTest {
     return node.events.stream().anyMatch(event -> event.startsWith(what));
   }
 
-  private Process process() throws IOException {
-    return TestJvm.with(
-            "-Xmx32m",
-            Neighbour.class.getName(),
-            Integer.toString(here.port()),
-            Integer.toString(there.port()))
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+  private LaunchedProcess process() {
+    return Launcher.quickJvm(Neighbour.class, here.port(), there.port())
+        .options("-Xmx32m")
+        .discardOutput()
         .start();
   }
 

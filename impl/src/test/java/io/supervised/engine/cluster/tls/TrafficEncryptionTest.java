@@ -15,6 +15,8 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -74,8 +75,7 @@ class TrafficEncryptionTest {
   /** Whether tcpdump is installed and permitted to capture. */
   static boolean isTcpdumpHere() {
     try {
-      Process trial = start(ProcessBuilder.Redirect.DISCARD, "tcp port 1");
-      trial.destroy();
+      start(Path.of("/dev/null"), "tcp port 1").terminate();
       return true;
     } catch (IOException missing) {
       return false;
@@ -97,28 +97,29 @@ class TrafficEncryptionTest {
 
   private String traffic(ClusterOptions options) throws Exception {
     Path captured = folder.resolve("captured");
-    Process tcpdump = capture(captured);
+    LaunchedProcess tcpdump = capture(captured);
     try {
       generateTraffic(options);
     } finally {
-      tcpdump.destroy();
-      tcpdump.waitFor(SOON.toMillis(), TimeUnit.MILLISECONDS);
+      tcpdump.terminate();
+      tcpdump.awaitExit(SOON);
     }
     return Files.readString(captured, StandardCharsets.ISO_8859_1);
   }
 
-  private Process capture(Path file) throws IOException {
+  private LaunchedProcess capture(Path file) throws IOException {
     int first = nodes.options().discovery().endpoints().get(0).port();
     int last = first + NodePorts.LIFE_OFFSET + TestPorts.NODES;
-    return start(ProcessBuilder.Redirect.to(file.toFile()), "tcp portrange " + first + "-" + last);
+    return start(file, "tcp portrange " + first + "-" + last);
   }
 
   /** Returns once tcpdump is capturing. */
-  private static Process start(ProcessBuilder.Redirect output, String filter) throws IOException {
-    Process tcpdump = new ProcessBuilder("tcpdump", "-i", "lo", "-U", "-w", "-", filter)
-        .redirectOutput(output)
+  private static LaunchedProcess start(Path output, String filter) throws IOException {
+    // The shell opens the file, because tcpdump gives up its privileges first.
+    LaunchedProcess tcpdump = Launcher.program(
+            "sh", "-c", "exec tcpdump -i lo -U -w - \"$0\" > \"$1\"", filter, output)
         .start();
-    if (tcpdump.errorReader().lines().noneMatch(line -> line.contains("listening on"))) {
+    if (tcpdump.lines().noneMatch(line -> line.contains("listening on"))) {
       throw new IOException("tcpdump does not start");
     }
     return tcpdump;

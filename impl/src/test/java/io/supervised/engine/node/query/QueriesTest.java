@@ -18,6 +18,7 @@ import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.launcher.DatabaseKind;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -160,11 +161,11 @@ class QueriesTest {
   @ParameterizedTest
   @EnumSource
   @Tag("processes")
-  void with_a_database_server(DatabaseServer.Kind kind) throws Exception {
+  void with_a_database_server(DatabaseKind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       DataSource database = server.pool();
       checkIndexTable(database, () -> {
-        if (kind == DatabaseServer.Kind.POSTGRESQL) {
+        if (kind == DatabaseKind.POSTGRESQL) {
           QueryCluster.awaitSummaries(database);
         }
       });

@@ -17,6 +17,7 @@ import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -111,7 +112,7 @@ class SummariesTest {
 
   @BeforeEach
   void start() throws IOException {
-    server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    server = new DatabaseServer(DatabaseKind.POSTGRESQL);
     database = server.pool();
   }
 

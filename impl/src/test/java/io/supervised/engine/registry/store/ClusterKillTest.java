@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestJvm;
+import io.supervised.launcher.DatabaseKind;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,7 +51,7 @@ class ClusterKillTest {
 
   private final int port = FreeEndpoints.draw(StoredProcess.NODES).get(0).port();
   private final Random random = new Random(Long.getLong("kills.seed", 7));
-  private final List<Process> processes = new ArrayList<>();
+  private final List<LaunchedProcess> processes = new ArrayList<>();
   private final Map<String, Answer> last = new HashMap<>();
   private boolean refuse;
 
@@ -62,7 +64,7 @@ class ClusterKillTest {
 
   @AfterEach
   void kill_the_rest() {
-    processes.forEach(Process::destroyForcibly);
+    LaunchedProcess.killAll(processes);
   }
 
   @Test
@@ -86,7 +88,7 @@ class ClusterKillTest {
   @ParameterizedTest
   @EnumSource
   void the_refuse_policy_loses_nothing_if_the_database_stops_before_the_nodes_are_killed(
-      DatabaseServer.Kind kind) throws Exception {
+      DatabaseKind kind) throws Exception {
     refuse = true;
     try (DatabaseServer database = new DatabaseServer(kind)) {
       for (int run = 0; run <= OUTAGES; run++) {
@@ -142,25 +144,15 @@ class ClusterKillTest {
     assertThat(last).containsOnlyKeys(StoredProcess.names());
   }
 
-  private void start(int node, String place, Path answers) throws IOException {
-    processes.add(TestJvm.with(
-            "-Xmx128m",
-            "-Drefuse=" + refuse,
-            StoredProcess.class.getName(),
-            Integer.toString(node),
-            place,
-            Integer.toString(port),
-            answers.toString())
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("node-" + node + ".log").toFile())
+  private void start(int node, String place, Path answers) {
+    processes.add(Launcher.quickJvm(StoredProcess.class, node, place, port, answers)
+        .options("-Xmx128m", "-Drefuse=" + refuse)
+        .log(folder.resolve("node-" + node + ".log"))
         .start());
   }
 
-  private void kill(List<Process> some) throws InterruptedException {
-    some.forEach(Process::destroyForcibly);
-    for (Process killed : some) {
-      killed.waitFor();
-    }
+  private void kill(List<LaunchedProcess> some) {
+    LaunchedProcess.killAll(some);
     processes.removeAll(some);
   }
 

@@ -20,9 +20,10 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestJvm;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,13 +68,9 @@ class MemoryLimitTest {
   void all_nodes_refuse_new_children_while_replicas_fill_the_heap_of_one() throws IOException {
     int port = TestPorts.draw();
     try (ClusterSupervisor large = start("large", port)) {
-      Process small = TestJvm.with(
-              "-Xmx96m",
-              "-XX:+ExitOnOutOfMemoryError",
-              MemoryLimitTest.class.getName(),
-              Integer.toString(port))
-          .redirectErrorStream(true)
-          .redirectOutput(folder.resolve("small.log").toFile())
+      LaunchedProcess small = Launcher.quickJvm(MemoryLimitTest.class, port)
+          .options("-Xmx96m", "-XX:+ExitOnOutOfMemoryError")
+          .log(folder.resolve("small.log"))
           .start();
       try {
         await().atMost(TestTimeouts.START).until(() -> large.nodes().size() == 2);
@@ -102,7 +99,7 @@ class MemoryLimitTest {
             .until(() -> StoredCounter.add(large, "c-last", 1) == 1);
         assertThat(small.isAlive()).isTrue();
       } finally {
-        small.destroyForcibly();
+        small.kill();
       }
     }
   }

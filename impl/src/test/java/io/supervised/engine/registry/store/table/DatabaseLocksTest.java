@@ -19,6 +19,7 @@ import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreLocation;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.launcher.DatabaseKind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -56,7 +57,7 @@ class DatabaseLocksTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void no_write_is_lost_to_locks_or_lost_commits(DatabaseServer.Kind kind) throws Exception {
+  void no_write_is_lost_to_locks_or_lost_commits(DatabaseKind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       source = server.source();
       noLockOutlivesAStatement();
@@ -164,8 +165,8 @@ class DatabaseLocksTest {
   }
 
   /** The pool has auto-commit off, and has just run its validation query. */
-  private void aBorrowedSessionIsUnchanged(DatabaseServer.Kind kind) throws Exception {
-    String settings = kind == DatabaseServer.Kind.POSTGRESQL
+  private void aBorrowedSessionIsUnchanged(DatabaseKind kind) throws Exception {
+    String settings = kind == DatabaseKind.POSTGRESQL
         ? "SELECT string_agg(name || setting, ',') FROM pg_settings WHERE name ~ 'timeout|isolation'"
         : "SELECT CONCAT(@@idle_transaction_timeout, @@innodb_lock_wait_timeout, @@tx_isolation)";
     try (Connection pooled = source.getConnection()) {

@@ -13,6 +13,7 @@ import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -38,7 +39,7 @@ class DatabaseServersTest {
 
   @ParameterizedTest
   @EnumSource
-  void the_store_works_with_the_limits_locks_and_errors_of_a_real_server(DatabaseServer.Kind kind)
+  void the_store_works_with_the_limits_locks_and_errors_of_a_real_server(DatabaseKind kind)
       throws Exception {
     Map<String, byte[]> entries = new HashMap<>();
     for (int number = 0; number < MANY; number++) {
@@ -55,7 +56,7 @@ class DatabaseServersTest {
       assertThat(store(server).open("b")).containsAllEntriesOf(entries);
       rowsFollowTheTransaction(server);
       badRowsDoNotBlockOtherRows(server);
-      if (kind == DatabaseServer.Kind.POSTGRESQL) {
+      if (kind == DatabaseKind.POSTGRESQL) {
         execute(server, "ALTER DATABASE postgres SET default_transaction_read_only = on");
         assertThatThrownBy(() -> store(server).open("a"))
             .hasMessageContainingAll("SUPV00426", "25006");
@@ -66,7 +67,7 @@ class DatabaseServersTest {
   /** PostgreSQL would otherwise keep that plan while the table grows, until its next analysis. */
   @Test
   void postgresql_reads_by_the_primary_key_although_the_table_is_small() throws Exception {
-    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
         Connection connection = server.source().getConnection()) {
       connection.setAutoCommit(false);
       EntryTable.DEFINITION.createIfMissing(connection);
@@ -83,7 +84,7 @@ class DatabaseServersTest {
   /** Each query of entities makes this search. */
   @Test
   void postgresql_seeks_the_unindexed_states_instead_of_reading_the_whole_index() throws Exception {
-    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.POSTGRESQL);
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
         Connection connection = server.source().getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(EntryTable.DEFINITION.create(Dialect.POSTGRESQL));

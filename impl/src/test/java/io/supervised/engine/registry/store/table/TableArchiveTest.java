@@ -24,6 +24,7 @@ import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.TableCopy;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -101,7 +102,7 @@ class TableArchiveTest {
   @ParameterizedTest
   @EnumSource
   @Tag("processes")
-  void real_servers_index_a_released_table(DatabaseServer.Kind kind) throws Exception {
+  void real_servers_index_a_released_table(DatabaseKind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       migratesAndAnswers(server.pool());
       countsByName(server.pool());

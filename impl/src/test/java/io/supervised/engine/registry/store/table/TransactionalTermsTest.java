@@ -23,6 +23,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -74,7 +75,7 @@ class TransactionalTermsTest {
   @Test
   @Tag("processes")
   void on_mariadb_which_has_statements_of_its_own() throws Exception {
-    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Kind.MARIADB)) {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.MARIADB)) {
       check(server.source());
     }
   }

@@ -2,6 +2,8 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,20 +13,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SignalsTest {
+class StutterTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private Process process;
+  private LaunchedProcess process;
 
   @BeforeEach
-  void start() throws IOException {
-    process = new ProcessBuilder("sleep", "300").start();
+  void start() {
+    process = Launcher.program("sleep", "300").start();
   }
 
   @AfterEach
   void end() {
-    process.destroyForcibly();
+    process.kill();
   }
 
   private boolean isStopped() throws IOException {
@@ -34,7 +36,7 @@ class SignalsTest {
 
   @Test
   void a_stuttering_process_stops_and_goes_on_until_the_time_is_over() {
-    Process stutter = Signals.stutter(process.pid(), Duration.ofSeconds(2));
+    LaunchedProcess stutter = Stutter.start(process.pid(), Duration.ofSeconds(2));
     for (int time = 0; time < 3; time++) {
       Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(LIMIT).until(this::isStopped);
       Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(LIMIT).until(() -> !isStopped());
@@ -45,8 +47,8 @@ class SignalsTest {
 
   @Test
   void nobody_stutters_on_when_the_process_is_dead() {
-    Process stutter = Signals.stutter(process.pid(), LIMIT.multipliedBy(10));
-    process.destroyForcibly().onExit().join();
+    LaunchedProcess stutter = Stutter.start(process.pid(), LIMIT.multipliedBy(10));
+    process.kill();
     Awaitility.await().atMost(LIMIT).until(() -> !stutter.isAlive());
     assertThat(process.isAlive()).isFalse();
   }
