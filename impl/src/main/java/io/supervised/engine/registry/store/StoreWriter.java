@@ -46,13 +46,6 @@ final class StoreWriter implements CommitTargets.Storage {
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
   private static final int AVERAGED_BATCHES = 8;
-  private static final int MIN_GATHERED_WRITES = 8;
-
-  /** Waiting for more would leave too few callers to run while the batch is written. */
-  private static final int MAX_GATHERED_WRITES = 16;
-
-  private static final long MAX_GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-  private static final Duration MAX_WAIT_FOR_OWNERS = Duration.ofMillis(20);
 
   private final StoreBackend backend;
   private final FailurePolicy policy;
@@ -373,28 +366,13 @@ final class StoreWriter implements CommitTargets.Storage {
     if (caughtUp) {
       status.caughtUp();
     }
-    if (caughtUp && !closing && backend.isShared() && concurrent >= MIN_GATHERED_WRITES) {
-      gather(Math.min(concurrent, MAX_GATHERED_WRITES));
+    if (caughtUp
+        && !closing
+        && backend.isShared()
+        && concurrent >= WriteGroup.MIN_GATHERED_WRITES) {
+      group.gather(backlog, concurrent, latencyNanos);
     } else {
       group.close();
-    }
-  }
-
-  /**
-   * Waits at most the duration of a write for the callers of the last batch to join the next one. An open group is then sent, and the writer also
-   * waits for its first confirmations. A statement or a message costs much more than one more entry in it.
-   */
-  private void gather(int writes) throws InterruptedException {
-    Duration limit = Duration.ofNanos(Math.min(latencyNanos, MAX_GATHERING_NANOS));
-    if (!group.isOpen()) {
-      backlog.awaitQueued(writes, limit);
-      group.open();
-      return;
-    }
-    group.awaitSize(writes - backlog.queued(), limit);
-    int queued = backlog.queued();
-    if (group.send() && queued < writes) {
-      backlog.awaitQueued(queued + 1, MAX_WAIT_FOR_OWNERS);
     }
   }
 

@@ -17,6 +17,15 @@ final class WriteGroup {
   /** So many writes close the group. They fill their messages anyway, so they are replicated while the present batch is written. */
   static final int FULL = 24;
 
+  /** With fewer concurrent writes, no batch waits for more. */
+  static final int MIN_GATHERED_WRITES = 8;
+
+  /** Waiting for more would leave too few callers to run while the batch is written. */
+  private static final int MAX_GATHERED_WRITES = 16;
+
+  private static final long MAX_GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final Duration MAX_WAIT_FOR_OWNERS = Duration.ofMillis(20);
+
   private final Set<Runnable> flushes = new LinkedHashSet<>();
   private final Batch.Scope scope = this::defer;
   private final Runnable signal = this::signal;
@@ -30,10 +39,6 @@ final class WriteGroup {
   /** Holds back the frames of later writes, until {@link #send} or {@link #close}. */
   void open() {
     open = true;
-  }
-
-  boolean isOpen() {
-    return open;
   }
 
   /** Runs the replication of a write, as a member of the group if that is open. */
@@ -73,6 +78,25 @@ final class WriteGroup {
   /** The number of writes since the last {@link #send}. */
   synchronized int size() {
     return size;
+  }
+
+  /**
+   * Waits at most the duration of a write for the callers of the last batch to join the next one. An open group is then sent, and the writer also
+   * waits for its first confirmations. A statement or a message costs much more than one more entry in it.
+   */
+  void gather(WriteBacklog backlog, int concurrent, long writeNanos) throws InterruptedException {
+    int writes = Math.min(concurrent, MAX_GATHERED_WRITES);
+    Duration limit = Duration.ofNanos(Math.min(writeNanos, MAX_GATHERING_NANOS));
+    if (!open) {
+      backlog.awaitQueued(writes, limit);
+      open();
+      return;
+    }
+    awaitSize(writes - backlog.queued(), limit);
+    int queued = backlog.queued();
+    if (send() && queued < writes) {
+      backlog.awaitQueued(queued + 1, MAX_WAIT_FOR_OWNERS);
+    }
   }
 
   /** Waits until the group has a size or is closed, or the time has passed. For the one thread that writes. */
