@@ -83,7 +83,7 @@ public record ChildEntry(
   /** Whether an operation has terminated the child of this tombstone, or an earlier child of the name. */
   public boolean wasTerminatedBy(UUID operation) {
     return (desired instanceof DesiredState.Ended ended && ended.operation().equals(operation))
-        || history.terminations().contains(operation);
+        || history.entity().terminations().contains(operation);
   }
 
   public boolean isPassivated() {

@@ -8,6 +8,7 @@ import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.GroupStatus;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.RecentTerminations;
@@ -55,9 +56,11 @@ public final class EntryCodec {
     out.writeByte(FORMAT);
     write(entry.decided(), out);
     write(entry.written(), out);
-    if (entry.history().isExtended()) {
+    EntityFacts facts = entry.history().entity();
+    if (facts.usedUntil() != EntityFacts.UNTRACKED
+        || !facts.terminations().all().isEmpty()) {
       out.writeByte(EXTENDED);
-      writeExtension(entry.history(), out);
+      writeExtension(facts, out);
     }
     write(entry.desired(), out);
     out.writeBoolean(entry.report() != null);
@@ -67,7 +70,7 @@ public final class EntryCodec {
     DesiredState.SavedState kept =
         entry.desired() instanceof DesiredState.SavedState state ? state : null;
     boolean temporary = entry.desired() instanceof DesiredState.Ended ended && ended.temporary();
-    boolean runsWithState = entry.shouldRun() && entry.history().hasState();
+    boolean runsWithState = entry.shouldRun() && facts.hasState();
     write(
         entry.history(),
         kept != null
@@ -80,7 +83,7 @@ public final class EntryCodec {
     } else if (temporary || runsWithState) {
       out.writeBoolean(true);
     } else if (entry.desired() instanceof DesiredState.Passivated passivated) {
-      out.writeBoolean(entry.history().hasState());
+      out.writeBoolean(facts.hasState());
       out.writeUuid(passivated.startId());
       passivated.spec().write(out);
       Expiry expiry = passivated.expiry();
@@ -105,11 +108,10 @@ public final class EntryCodec {
       Version written = version(in);
       int kind = in.readUnsignedByte();
       boolean extended = kind == EXTENDED;
-      long usedUntil = extended ? in.readLong() : SupervisionHistory.UNTRACKED;
-      RecentTerminations terminations = extended ? terminations(in) : RecentTerminations.NONE;
+      EntityFacts facts = extended ? extension(in) : EntityFacts.NONE;
       DesiredState desired = desired(extended ? in.readUnsignedByte() : kind, in);
       ChildInfo report = in.readBoolean() ? report(RegistryKey.name(key), in) : null;
-      SupervisionHistory history = history(in).extended(terminations, usedUntil);
+      SupervisionHistory history = history(in).withEntity(facts);
       // says that a tombstone is temporary, or that a child has a state
       boolean flag =
           !(desired instanceof DesiredState.SavedState) && in.remaining() > 0 && in.readBoolean();
@@ -117,7 +119,7 @@ public final class EntryCodec {
           new ChildEntry(withTrailingFields(desired, flag, in), decided, written, report, history);
       return Optional.of(
           flag && (entry.shouldRun() || entry.desired() instanceof DesiredState.Passivated)
-              ? new ChildEntry(entry.desired(), decided, written, report, history.withState(true))
+              ? new ChildEntry(entry.desired(), decided, written, report, history.withState())
               : entry);
     } catch (NewerEntryException newer) {
       return Optional.empty();
@@ -245,19 +247,21 @@ public final class EntryCodec {
     }
   }
 
-  private static void writeExtension(SupervisionHistory history, WireOutput out) {
-    out.writeLong(history.usedUntil());
-    out.writeShort(history.terminations().all().size());
-    for (RecentTerminations.Termination termination : history.terminations().all()) {
+  private static void writeExtension(EntityFacts facts, WireOutput out) {
+    out.writeLong(facts.usedUntil());
+    out.writeShort(facts.terminations().all().size());
+    for (RecentTerminations.Termination termination : facts.terminations().all()) {
       out.writeUuid(termination.operation());
       out.writeLong(termination.until());
     }
   }
 
-  private static RecentTerminations terminations(WireInput in) throws IOException {
-    return new RecentTerminations(in.readList(
+  private static EntityFacts extension(WireInput in) throws IOException {
+    long usedUntil = in.readLong();
+    RecentTerminations terminations = new RecentTerminations(in.readList(
         in.readUnsignedShort(),
         () -> new RecentTerminations.Termination(in.readUuid(), in.readLong())));
+    return new EntityFacts(false, terminations, usedUntil);
   }
 
   private static DesiredState desired(int kind, WireInput in) throws IOException {

@@ -10,8 +10,8 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.MoveHistory;
-import io.supervised.engine.registry.history.SupervisionHistory;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.ArrayDeque;
@@ -222,7 +222,7 @@ final class ChildController {
 
   /** As {@link io.supervised.engine.child.ActivationListener#use}. */
   CompletionStage<OptionalLong> use() {
-    boolean isCovered = record.usedUntil() != SupervisionHistory.UNTRACKED
+    boolean isCovered = record.usedUntil() != EntityFacts.UNTRACKED
         && record.usedUntil() >= context.node().expiryClock();
     if (!isCovered) {
       if (!record.beginUsePeriod()) {

@@ -9,6 +9,7 @@ import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.RecentTerminations;
 import io.supervised.engine.registry.history.SupervisionHistory;
@@ -43,7 +44,7 @@ final class ChildRecord {
   private Map<String, Instant> ticks = Map.of();
   private MoveHistory moveHistory = MoveHistory.NONE;
   private RecentTerminations terminations = RecentTerminations.NONE;
-  private long usedUntil = SupervisionHistory.UNTRACKED;
+  private long usedUntil = EntityFacts.UNTRACKED;
 
   /** The reason for the last crash; empty if there was none. */
   private String reason = "";
@@ -63,13 +64,13 @@ final class ChildRecord {
     spec = newSpec;
     restarts.adopt(entry);
     ticks = entry.history().ticks();
-    hasState = entry.history().hasState();
-    terminations = entry.history().terminations();
+    hasState = entry.history().entity().hasState();
+    terminations = entry.history().entity().terminations();
     // A node that does not record the uses must not pass on an outdated time.
     usedUntil =
         context.node().bean(spec).filter(bean -> bean.expiry().isEmpty()).isPresent()
-            ? SupervisionHistory.UNTRACKED
-            : entry.history().usedUntil();
+            ? EntityFacts.UNTRACKED
+            : entry.history().entity().usedUntil();
     group.adopt(entry.history().groupStatus());
     moveHistory = entry.history().moveHistory().after(moveHistory);
     reason = entry.report() == null ? reason : entry.report().reason().orElse("");
@@ -136,7 +137,7 @@ final class ChildRecord {
     return true;
   }
 
-  /** As {@link SupervisionHistory#hasState}. */
+  /** Whether a strict store has acknowledged a state, so that a missing row is a loss. */
   boolean hasState() {
     return hasState && context.storage().recordsStates();
   }
@@ -145,7 +146,7 @@ final class ChildRecord {
     hasState = true;
   }
 
-  /** As in the {@link SupervisionHistory}. */
+  /** The end of the period of use that the entry covers, or {@link EntityFacts#UNTRACKED}. */
   long usedUntil() {
     return usedUntil;
   }
@@ -161,9 +162,9 @@ final class ChildRecord {
   /** Covers the uses of the next period; false if the entry has no place for that. */
   boolean beginUsePeriod() {
     usedUntil = context.node().formats().allows(SupervisionHistory.LEVEL)
-        ? endOfUsePeriod().orElse(SupervisionHistory.UNTRACKED)
-        : SupervisionHistory.UNTRACKED;
-    return usedUntil != SupervisionHistory.UNTRACKED;
+        ? endOfUsePeriod().orElse(EntityFacts.UNTRACKED)
+        : EntityFacts.UNTRACKED;
+    return usedUntil != EntityFacts.UNTRACKED;
   }
 
   /** The history of the child's moves. */
@@ -203,8 +204,8 @@ final class ChildRecord {
 
   /** The history that the next holder needs. */
   SupervisionHistory history() {
-    return new SupervisionHistory(
-        restarts.recent(), ticks, group.status(), moveHistory, hasState(), terminations, usedUntil);
+    EntityFacts facts = new EntityFacts(hasState(), terminations, usedUntil);
+    return new SupervisionHistory(restarts.recent(), ticks, group.status(), moveHistory, facts);
   }
 
   /** The description of an activation in events. */

@@ -35,7 +35,7 @@ public record SegmentContext(
   /** The terminations that a new child must remember when it replaces an entry, for as long as their tombstones would have been retained. */
   RecentTerminations terminationsAfter(ChildEntry replaced) {
     long now = node.now().toEpochMilli();
-    RecentTerminations earlier = replaced.history().terminations().at(now);
+    RecentTerminations earlier = replaced.history().entity().terminations().at(now);
     return replaced.desired() instanceof DesiredState.Ended ended
             && !ended.operation().equals(DesiredState.NO_OPERATION)
             && node.formats().allows(SupervisionHistory.LEVEL)

@@ -7,7 +7,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.history.SupervisionHistory;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +64,7 @@ public interface SegmentEnvironment {
   /**
    * The expiry of a child that is being passivated without pending deliveries; null unless it is an entity that expires.
    *
-   * @param usedUntil as in its {@link SupervisionHistory}
+   * @param usedUntil as in its {@link EntityFacts}
    */
   default @Nullable Expiry expiry(String child, StoredSpec spec, long usedUntil) {
     return null;

@@ -119,7 +119,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return ifOpen(child, () -> {
       ChildEntry known = segment.known(child);
       return known != null
-              && known.history().terminations().isFull()
+              && known.history().entity().terminations().isFull()
               && !known.wasTerminatedBy(operation)
           ? Reply.of(Kind.CONFLICT).now()
           : terminateNow(child, operation, stopped);

@@ -11,6 +11,7 @@ import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.RecentTerminations;
 import io.supervised.engine.registry.history.SupervisionHistory;
@@ -78,9 +79,9 @@ record SegmentRestore(SegmentSupervisor segment) {
         child.readEntry().history().ticks(),
         before.groupStatus(),
         moveHistory(order, before.moveHistory(), now),
-        child.readState().isPresent() && segment.context().storage().recordsStates(),
-        known == null ? RecentTerminations.NONE : segment.context().terminationsAfter(known),
-        SupervisionHistory.UNTRACKED);
+        EntityFacts.inactive(
+            child.readState().isPresent() && segment.context().storage().recordsStates(),
+            known == null ? RecentTerminations.NONE : segment.context().terminationsAfter(known)));
     return segment.importEntry(
         child.name(), new ChildEntry(inactive(child), now, now, null, history));
   }
@@ -90,10 +91,7 @@ record SegmentRestore(SegmentSupervisor segment) {
     if (desired instanceof DesiredState.Passivated passivated) {
       // No delivery is due before all are loaded, and the idle time of an entity starts again.
       Expiry expiry = child.work().isNone()
-          ? segment
-              .context()
-              .node()
-              .expiry(child.name(), passivated.spec(), SupervisionHistory.UNTRACKED)
+          ? segment.context().node().expiry(child.name(), passivated.spec(), EntityFacts.UNTRACKED)
           : null;
       return new DesiredState.Passivated(
           passivated.startId(), passivated.spec(), PendingWork.NONE, expiry);

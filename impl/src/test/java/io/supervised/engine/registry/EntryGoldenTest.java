@@ -97,7 +97,7 @@ class EntryGoldenTest {
 
     Map.of("passivated", passivated, "declared", running).forEach((label, stored) -> {
       ChildEntry read = EntryCodec.read("cart", stored).orElseThrow();
-      assertThat(read.history()).isEqualTo(entries().get(label).history().withState(true));
+      assertThat(read.history()).isEqualTo(entries().get(label).history().withState());
       assertThat(EntryCodec.of(read)).isEqualTo(stored);
     });
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.base.wire.WireOutput;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.RecentTerminations;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -29,7 +30,7 @@ class ExtendedEntryGoldenTest {
         plain.decided(),
         plain.written(),
         null,
-        plain.history().extended(terminations, 9));
+        plain.history().withEntity(new EntityFacts(false, terminations, 9)));
     int header = 1 + length(plain.decided()) + length(plain.written());
     byte[] stored = ByteBuffer.allocate(released.length + EXTENSION.length)
         .put(released, 0, header)

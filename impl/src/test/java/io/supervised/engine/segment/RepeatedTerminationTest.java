@@ -127,6 +127,6 @@ class RepeatedTerminationTest {
     first.replicate();
 
     ChildEntry passivated = first.entry("x");
-    assertThat(passivated.history().terminations().all()).isEmpty();
+    assertThat(passivated.history().entity().terminations().all()).isEmpty();
   }
 }

@@ -51,7 +51,7 @@ final class ChildExporter {
       }
       if (!(entry.desired() instanceof DesiredState.Placed)) {
         Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name, horizon);
-        if (state.isEmpty() && entry.history().hasState()) {
+        if (state.isEmpty() && entry.history().entity().hasState()) {
           warnings.accept(BackupLog.LOG.stateLost(name));
         }
         if (state.isEmpty() || !isAhead(state.get(), entry)) {

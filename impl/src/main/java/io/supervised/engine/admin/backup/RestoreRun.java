@@ -99,7 +99,8 @@ final class RestoreRun {
         steps.incrementAndGet();
         if (lacksNode(child)) {
           skip(BackupLog.LOG.noSuchNode(child.name()));
-        } else if (child.state().length == 0 && child.readEntry().history().hasState()) {
+        } else if (child.state().length == 0
+            && child.readEntry().history().entity().hasState()) {
           skip(BackupLog.LOG.savedWithoutState(child.name()));
         } else {
           load(child);

@@ -11,26 +11,19 @@ import java.util.Map;
  * @param ticks by method, the time up to which the ticks of its cron schedule have run
  * @param groupStatus its status in its group
  * @param moveHistory its moves
- * @param hasState whether a strict database store has acknowledged a state of the child, so that a missing row is a loss
- * @param terminations those of the earlier children of its name
- * @param usedUntil a time after which a running entity that expires has not been used, in epoch milliseconds; otherwise {@link #UNTRACKED}
+ * @param entity the facts of its life as an entity
  */
 public record SupervisionHistory(
     List<Instant> recentRestarts,
     Map<String, Instant> ticks,
     GroupStatus groupStatus,
     MoveHistory moveHistory,
-    boolean hasState,
-    RecentTerminations terminations,
-    long usedUntil) {
+    EntityFacts entity) {
 
-  /** The format level of {@link #terminations} and {@link #usedUntil}. */
+  /** The format level of {@link EntityFacts#terminations} and {@link EntityFacts#usedUntil}. */
   public static final int LEVEL = 4;
 
-  /** The value of {@link #usedUntil} if the child may have been used at any time. */
-  public static final long UNTRACKED = Long.MAX_VALUE;
-
-  /** The format level from which entries record {@link #hasState}. */
+  /** The format level from which entries record {@link EntityFacts#hasState}. */
   public static final int STATE_LEVEL = 4;
 
   public static final SupervisionHistory NONE =
@@ -42,14 +35,13 @@ public record SupervisionHistory(
     this(recentRestarts, ticks, groupStatus, MoveHistory.NONE);
   }
 
-  /** Creates a history that every format level can hold. */
+  /** Creates a history without the facts of an entity. */
   public SupervisionHistory(
       List<Instant> recentRestarts,
       Map<String, Instant> ticks,
       GroupStatus groupStatus,
       MoveHistory moveHistory) {
-    this(
-        recentRestarts, ticks, groupStatus, moveHistory, false, RecentTerminations.NONE, UNTRACKED);
+    this(recentRestarts, ticks, groupStatus, moveHistory, EntityFacts.NONE);
   }
 
   public SupervisionHistory {
@@ -60,40 +52,35 @@ public record SupervisionHistory(
   /** The part that survives the end of a child, because another child of the same name may follow. */
   public SupervisionHistory afterTermination() {
     return new SupervisionHistory(
-        List.of(), Map.of(), groupStatus, moveHistory, false, terminations, UNTRACKED);
+        List.of(),
+        Map.of(),
+        groupStatus,
+        moveHistory,
+        EntityFacts.inactive(false, entity.terminations()));
   }
 
   /** The part that survives passivation: the ticks show which runs the child has missed. */
   public SupervisionHistory passivated() {
-    return new SupervisionHistory(
-        List.of(), ticks, groupStatus, moveHistory, hasState, terminations, UNTRACKED);
+    EntityFacts facts = EntityFacts.inactive(entity.hasState(), entity.terminations());
+    return new SupervisionHistory(List.of(), ticks, groupStatus, moveHistory, facts);
   }
 
   /** Returns a copy with another move history. */
   public SupervisionHistory withMoveHistory(MoveHistory other) {
-    return new SupervisionHistory(
-        recentRestarts, ticks, groupStatus, other, hasState, terminations, usedUntil);
+    return new SupervisionHistory(recentRestarts, ticks, groupStatus, other, entity);
   }
 
-  /** Returns a copy with the fields of format {@link #LEVEL}. */
-  public SupervisionHistory extended(RecentTerminations earlier, long lastUse) {
-    return new SupervisionHistory(
-        recentRestarts, ticks, groupStatus, moveHistory, hasState, earlier, lastUse);
+  public SupervisionHistory withEntity(EntityFacts other) {
+    return new SupervisionHistory(recentRestarts, ticks, groupStatus, moveHistory, other);
   }
 
-  /** Whether it needs format {@link #LEVEL}. */
-  public boolean isExtended() {
-    return usedUntil != UNTRACKED || !terminations.all().isEmpty();
+  /** Returns a copy that records an acknowledged state. */
+  public SupervisionHistory withState() {
+    return withEntity(new EntityFacts(true, entity.terminations(), entity.usedUntil()));
   }
 
   /** Whether a later child of the name needs nothing of it, once the retention of tombstones has passed. */
   public boolean isDispensable() {
-    return extended(RecentTerminations.NONE, UNTRACKED).equals(NONE);
-  }
-
-  /** Returns a copy with another {@link #hasState}. */
-  public SupervisionHistory withState(boolean stored) {
-    return new SupervisionHistory(
-        recentRestarts, ticks, groupStatus, moveHistory, stored, terminations, usedUntil);
+    return !entity.hasState() && withEntity(EntityFacts.NONE).equals(NONE);
   }
 }

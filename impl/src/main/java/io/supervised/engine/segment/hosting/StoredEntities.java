@@ -13,7 +13,7 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.history.SupervisionHistory;
+import io.supervised.engine.registry.history.EntityFacts;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +83,8 @@ public record StoredEntities(SegmentHost host) {
     if (entry.isPassivated()) {
       return host.environment().hasExpired(entry);
     }
-    long usedUntil = entry.history().usedUntil();
-    return usedUntil != SupervisionHistory.UNTRACKED
+    long usedUntil = entry.history().entity().usedUntil();
+    return usedUntil != EntityFacts.UNTRACKED
         && !entity.hasWork()
         && entry
             .storedSpec()

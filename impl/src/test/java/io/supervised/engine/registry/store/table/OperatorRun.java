@@ -183,7 +183,7 @@ final class OperatorRun implements AutoCloseable {
     return Optional.ofNullable(found)
         .flatMap(entry -> node.registry
             .forHolder()
-            .currentState(child, entry.history().hasState())
+            .currentState(child, entry.history().entity().hasState())
             .entry())
         .map(ChildEntry::written);
   }
@@ -214,7 +214,7 @@ final class OperatorRun implements AutoCloseable {
             entry.decided(),
             entry.written(),
             null,
-            entry.history().withState(true)));
+            entry.history().withState()));
     acknowledged.put(child, state);
   }
 
