@@ -9,7 +9,7 @@ import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.store.table.IndexedType;
+import io.supervised.engine.registry.store.query.IndexedType;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.hosting.StoredEntities;
 import io.supervised.engine.segment.placement.BeanLabels;

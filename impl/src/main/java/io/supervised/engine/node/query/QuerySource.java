@@ -12,7 +12,7 @@ import io.supervised.engine.codec.index.Selection.Window;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.registry.store.table.IndexTable;
+import io.supervised.engine.registry.store.query.IndexTable;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.hosting.StoredEntities;

@@ -10,7 +10,7 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.store.table.IndexTable;
+import io.supervised.engine.registry.store.query.IndexTable;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.hosting.StoredEntities;
 import io.supervised.engine.segment.hosting.StoredEntities.Entity;

@@ -21,9 +21,9 @@ import io.supervised.engine.registry.store.backend.StoreLocation;
 import io.supervised.engine.registry.store.journal.FileOperations;
 import io.supervised.engine.registry.store.journal.JournalDirectory;
 import io.supervised.engine.registry.store.journal.LenientDirectorySync;
+import io.supervised.engine.registry.store.query.IndexTable;
+import io.supervised.engine.registry.store.query.IndexedType;
 import io.supervised.engine.registry.store.table.DatabaseLocation;
-import io.supervised.engine.registry.store.table.IndexTable;
-import io.supervised.engine.registry.store.table.IndexedType;
 import io.supervised.engine.registry.store.table.RowLoss;
 import io.supervised.engine.registry.store.table.TableBackend;
 import io.supervised.engine.registry.store.table.TransactionalRows;
@@ -157,7 +157,8 @@ public final class Store {
         table().filter(table -> policy.refuses()).map(table -> table.archive(node, this::submit));
     index = archive
         .filter(any -> !indexedTypes.isEmpty())
-        .flatMap(rows -> table().orElseThrow().index(rows, indexedTypes));
+        .flatMap(
+            rows -> IndexTable.open(table().orElseThrow(), rows, policy.hardLimit(), indexedTypes));
     StoreLog.LOG.opened(node, created.backend(), policy.refuses() ? "refuse" : "continue");
   }
 

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * All later versions must read this format. A change requires a new format number.
  * Thread-safe.
  */
-final class EntryTable {
+public final class EntryTable {
 
   static final int FORMAT = 1;
 
@@ -72,14 +72,14 @@ final class EntryTable {
   private final String markerId;
   private volatile @Nullable ToIntFunction<String> segmentOfKey;
   private volatile boolean hasColumns;
-  private volatile @Nullable IndexWriter terms;
+  private volatile StateTerms.@Nullable Source terms;
 
   EntryTable(Origin origin) {
     this.origin = origin;
     this.markerId = id(MARKER_KEY);
   }
 
-  Origin origin() {
+  public Origin origin() {
     return origin;
   }
 
@@ -88,12 +88,12 @@ final class EntryTable {
     segmentOfKey = segments;
   }
 
-  void writeTermsWith(@Nullable IndexWriter writer) {
+  public void writeTermsWith(StateTerms.@Nullable Source writer) {
     terms = writer;
   }
 
-  /** Present if writes maintain the {@link IndexTable}. */
-  Optional<IndexWriter> terms() {
+  /** Present if writes maintain the index table. */
+  Optional<StateTerms.Source> terms() {
     return Optional.ofNullable(terms).filter(any -> isIndexing());
   }
 
@@ -235,7 +235,7 @@ final class EntryTable {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  Map.Entry<String, byte[]> decode(String id, byte[] bytes) {
+  public Map.Entry<String, byte[]> decode(String id, byte[] bytes) {
     ByteBuffer content = ByteBuffer.wrap(bytes);
     checkHeader(id, content, FORMAT);
     int length = content.getInt();
@@ -269,7 +269,7 @@ final class EntryTable {
    * @param terms null unless it is a state, and the application has indexed fields
    * @param changesTerms whether the index table may have other terms
    */
-  record Row(
+  public record Row(
       String id,
       String newness,
       EntryChange change,
@@ -297,11 +297,11 @@ final class EntryTable {
   }
 
   /** Hashes the key, because a name can exceed the length of a primary key, and databases differ in which names they treat as equal. */
-  String id(String key) {
+  public String id(String key) {
     return sha256(origin.cluster() + '\0' + key);
   }
 
-  static String sha256(String text) {
+  public static String sha256(String text) {
     return IndexKeys.hash(text, SHA256_BYTES);
   }
 
@@ -329,11 +329,11 @@ final class EntryTable {
   }
 
   /** Receives the current row of a result. */
-  interface RowAction {
+  public interface RowAction {
     void accept(ResultSet row) throws SQLException;
   }
 
-  static void byId(
+  public static void byId(
       Connection connection, String columns, List<String> ids, String suffix, RowAction action)
       throws SQLException {
     String select = "SELECT " + columns + " FROM supervised_entry WHERE id";
@@ -362,7 +362,7 @@ final class EntryTable {
     }
   }
 
-  static void query(Connection connection, String sql, List<?> values, RowAction action)
+  public static void query(Connection connection, String sql, List<?> values, RowAction action)
       throws SQLException {
     try (PreparedStatement query = connection.prepareStatement(sql)) {
       bind(query, values);
@@ -491,7 +491,7 @@ final class EntryTable {
   }
 
   /** Returns whether the driver reports that each execution has changed one row. */
-  static <R> boolean batch(
+  public static <R> boolean batch(
       Connection connection, String sql, List<R> rows, Function<R, List<?>> values)
       throws SQLException {
     if (rows.isEmpty()) {

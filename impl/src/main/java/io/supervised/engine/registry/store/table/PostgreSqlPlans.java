@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The settings share the statement's round trip and end with its transaction, so they are safe behind PgBouncer. That transaction must not be the
  * application's.
  */
-final class PostgreSqlPlans {
+public final class PostgreSqlPlans {
 
   /** Releases before PostgreSQL 12 lack the second setting. */
   private static final String SETTINGS = "SELECT set_config('enable_seqscan', 'off', true),"
@@ -35,8 +35,8 @@ final class PostgreSqlPlans {
   }
 
   /** As {@link #query}, for a statement in which indexes supply each order. Needs PostgreSQL 12. */
-  static void queryByIndexes(Connection connection, String sql, List<?> values, RowAction action)
-      throws SQLException {
+  public static void queryByIndexes(
+      Connection connection, String sql, List<?> values, RowAction action) throws SQLException {
     run(connection, BY_INDEXES + sql, values, action);
   }
 

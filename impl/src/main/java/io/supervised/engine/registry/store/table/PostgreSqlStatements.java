@@ -3,7 +3,6 @@ package io.supervised.engine.registry.store.table;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.registry.store.table.EntryTable.Row;
-import io.supervised.engine.registry.store.table.IndexSql.Sql;
 import io.supervised.engine.registry.store.table.RowIndex.Column;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

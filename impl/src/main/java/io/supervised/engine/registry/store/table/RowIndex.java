@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * <p>The level 2 release writes rows without these columns. The row of a child therefore repeats the newness for which they were derived, so that
  * {@link #STALE} finds it.
  */
-final class RowIndex {
+public final class RowIndex {
 
   /** The status of a row that every full restart loads. */
   static final int RESIDENT = 0;
 
   /** The status of the entry of a passivated child. Its {@code round_no} is null if the child is placed, and therefore loaded. */
-  static final int PASSIVATED = 1;
+  public static final int PASSIVATED = 1;
 
   /** The status of a state or a page of receipts, which is only ever read by its key. */
-  static final int DEPENDENT = 2;
+  public static final int DEPENDENT = 2;
 
   static final String STALE = "(status IS NULL OR indexed_newness <> newness)";
 
@@ -86,7 +86,7 @@ final class RowIndex {
    * Whether a state has the status {@link #DEPENDENT}. The states of declared children and the nodes' own records have no start operation. Nor has
    * a deleted state, but a restart reads that with its tombstone. It keeps the status, so that a deletion adds no entries to the indexes.
    */
-  static boolean isDependent(String key, @Nullable ChildEntry entry) {
+  public static boolean isDependent(String key, @Nullable ChildEntry entry) {
     return RegistryKey.isPage(key)
         || (entry != null
             && entry.desired() instanceof DesiredState.SavedState saved
@@ -95,7 +95,7 @@ final class RowIndex {
   }
 
   /** As {@link StateTerms#type}, for a name or the prefix of a type. */
-  static String typeHash(String name) {
+  public static String typeHash(String name) {
     return Objects.requireNonNullElse(hashThrough(TYPE_END, name), "-");
   }
 
@@ -133,7 +133,7 @@ final class RowIndex {
     return EntryTable.sha256(name).substring(0, HASH_LENGTH);
   }
 
-  static Optional<ChildEntry> decode(EntryChange change) {
+  public static Optional<ChildEntry> decode(EntryChange change) {
     try {
       return EntryCodec.read(change.key(), change.entry());
     } catch (UncheckedIOException damaged) { // it stays resident, and its reader reports it

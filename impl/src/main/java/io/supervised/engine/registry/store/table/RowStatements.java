@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * Changes rows by compare-and-set on one borrowed connection. This class uses standard SQL in a transaction. Its subclasses use statements that
  * commit by themselves, so that a node which freezes holds no lock, and that wait only briefly for a locked row.
  */
-sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
+public sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
 
   private static final Duration MAX_IDLE = Duration.ofSeconds(5);
 
   final EntryTable table;
   final Connection connection;
 
-  RowStatements(EntryTable table, Connection connection) {
+  public RowStatements(EntryTable table, Connection connection) {
     this.table = table;
     this.connection = connection;
   }
@@ -207,7 +207,8 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   }
 
   /** Returns the update count. */
-  final int execute(String sql, List<? extends @Nullable Object> values) throws SQLException {
+  public final int execute(String sql, List<? extends @Nullable Object> values)
+      throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       return bind(statement, values).executeUpdate();
     }

@@ -2,6 +2,7 @@ package io.supervised.engine.registry.store.table;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,29 +15,38 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@link IndexTable} must have for one state.
+ * What the index table must have for one state.
  *
  * @param type the hash of the entity type, for the state's row; null if the state is deleted
  * @param definition the id of the set of fields that the terms cover, for the state's row
  * @param entryId the id of the row with the child's entry
  * @param idKey the entity's id, as a key
  */
-record StateTerms(
+public record StateTerms(
     @Nullable String type, String definition, String entryId, String idKey, Set<String> terms) {
 
   /** The definition without fields. */
-  static final String NO_FIELDS = "0";
+  public static final String NO_FIELDS = "0";
 
   /** The columns of the state's row that hold {@link #type} and {@link #definition}. Releases without queries set them to null. */
-  static final String TYPE = "bean_hash";
+  public static final String TYPE = "bean_hash";
 
-  static final String DEFINITION = "supervisor_hash";
+  public static final String DEFINITION = "supervisor_hash";
 
-  static byte[] bytes(String key) {
+  /** Derives the terms of the states that this node writes. Thread-safe. */
+  public interface Source {
+    /** Adds the terms to a row that is about to replace one with a newness. */
+    Row attach(Row row, @Nullable String replaced);
+
+    /** Notes rows that this node has committed. */
+    void written(List<Row> rows);
+  }
+
+  public static byte[] bytes(String key) {
     return key.getBytes(ISO_8859_1);
   }
 
-  static String key(byte[] bytes) {
+  public static String key(byte[] bytes) {
     return new String(bytes, ISO_8859_1);
   }
 
@@ -46,7 +56,7 @@ record StateTerms(
    * @param states by the id of their rows
    * @param replaces whether the other terms of a state are deleted
    */
-  static void write(
+  public static void write(
       Connection connection, Map<String, StateTerms> states, Predicate<String> replaces)
       throws SQLException {
     Map<String, Set<String>> stored = new HashMap<>();

@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.store.table;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.jdbc.Tables;
+import io.supervised.engine.base.jdbc.TableDefinition;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryArchive;
@@ -119,11 +119,13 @@ public final class TableBackend implements StoreBackend {
         writer::lookedUp);
   }
 
-  /** Empty if the database is not supported. */
-  public Optional<IndexTable> index(EntryArchive archive, List<IndexedType> types) {
-    IndexTable index = new IndexTable(
-        table, new TransactionRunner(dataSource, Tables.INDEX), archive, limit, types);
-    return starting(index::open) ? Optional.of(index) : Optional.empty();
+  public EntryTable entries() {
+    return table;
+  }
+
+  /** Creates a runner of its own for another table of the same database. */
+  public TransactionRunner transactionsOn(TableDefinition other) {
+    return new TransactionRunner(dataSource, other);
   }
 
   private boolean skipsArchivedRows() {
@@ -314,7 +316,8 @@ public final class TableBackend implements StoreBackend {
     return names;
   }
 
-  private static <V> V starting(Callable<V> step) {
+  /** Runs a step of the startup, which fails if the database is unusable. */
+  public static <V> V starting(Callable<V> step) {
     try {
       return step.call();
     } catch (StartupException clear) {

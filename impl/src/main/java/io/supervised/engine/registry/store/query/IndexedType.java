@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexSchema;
@@ -7,7 +7,8 @@ import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.store.table.SummaryFormat.Summary;
+import io.supervised.engine.registry.store.query.SummaryFormat.Summary;
+import io.supervised.engine.registry.store.table.RowIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import io.supervised.engine.registry.store.backend.LruMap;
-import io.supervised.engine.registry.store.table.IndexSql.Sql;
+import io.supervised.engine.registry.store.table.Sql;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static java.util.Objects.requireNonNull;
 
@@ -15,7 +15,11 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
-import io.supervised.engine.registry.store.table.IndexSql.Sql;
+import io.supervised.engine.registry.store.table.EntryTable;
+import io.supervised.engine.registry.store.table.RowIndex;
+import io.supervised.engine.registry.store.table.Sql;
+import io.supervised.engine.registry.store.table.StateTerms;
+import io.supervised.engine.registry.store.table.TableBackend;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -24,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -86,14 +91,10 @@ public final class IndexTable {
     long expiryClock();
   }
 
-  IndexTable(
-      EntryTable table,
-      TransactionRunner transactions,
-      EntryArchive archive,
-      Duration limit,
-      List<IndexedType> types) {
-    this.table = table;
-    this.transactions = transactions;
+  private IndexTable(
+      TableBackend backend, EntryArchive archive, Duration limit, List<IndexedType> types) {
+    this.table = backend.entries();
+    this.transactions = backend.transactionsOn(Tables.INDEX);
     this.archive = archive;
     this.limit = limit;
     this.types = types.stream().collect(Collectors.toMap(type -> type.prefix, type -> type));
@@ -101,8 +102,14 @@ public final class IndexTable {
     this.summaries = new SummaryWriter(table, types);
   }
 
-  /** Creates the table if it is missing, and makes this node's writes maintain it. Returns false if the database is not supported. */
-  boolean open() throws Exception {
+  /** Creates the table if it is missing, and makes this node's writes maintain it. Empty if the database is not supported. */
+  public static Optional<IndexTable> open(
+      TableBackend backend, EntryArchive archive, Duration limit, List<IndexedType> types) {
+    IndexTable index = new IndexTable(backend, archive, limit, types);
+    return TableBackend.starting(index::attach) ? Optional.of(index) : Optional.empty();
+  }
+
+  private boolean attach() throws Exception {
     boolean supported = transactions.withoutSetup(REPAIR_LIMIT, connection -> {
       dialect = Dialect.of(connection);
       return dialect.hasIndexTable() && prepare(connection);

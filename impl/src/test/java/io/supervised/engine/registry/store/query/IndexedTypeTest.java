@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.registry.store.table.RowIndex;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import io.supervised.engine.base.jdbc.SummarySchema;
 import io.supervised.engine.codec.index.QueryLog;
@@ -7,7 +7,10 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
-import io.supervised.engine.registry.store.table.IndexSql.Sql;
+import io.supervised.engine.registry.store.table.EntryTable;
+import io.supervised.engine.registry.store.table.PostgreSqlPlans;
+import io.supervised.engine.registry.store.table.RowIndex;
+import io.supervised.engine.registry.store.table.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

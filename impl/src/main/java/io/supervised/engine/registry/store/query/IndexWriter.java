@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static java.util.Objects.requireNonNull;
 
@@ -11,7 +11,11 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.LruMap;
+import io.supervised.engine.registry.store.table.EntryTable;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
+import io.supervised.engine.registry.store.table.RowIndex;
+import io.supervised.engine.registry.store.table.RowStatements;
+import io.supervised.engine.registry.store.table.StateTerms;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,7 +31,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the terms of states, for the writes of this node and for rows that lack some of them. Thread-safe. */
-final class IndexWriter {
+final class IndexWriter implements StateTerms.Source {
   private static final int CACHED_STATES = 10_000;
   private static final int STATES_PER_TRANSACTION = 64;
 
@@ -56,8 +60,9 @@ final class IndexWriter {
     return types.get(name.substring(0, name.indexOf('/') + 1));
   }
 
-  /** Adds the terms to a row that is about to replace one with a newness. An unreadable state is written without them; its queries report it. */
-  Row attach(Row row, @Nullable String replaced) {
+  /** An unreadable state is written without them; its queries report it. */
+  @Override
+  public Row attach(Row row, @Nullable String replaced) {
     String key = row.change().key();
     if (!RegistryKey.isState(key)) {
       return row;
@@ -87,8 +92,8 @@ final class IndexWriter {
     return EntryTable.sha256(all.toString());
   }
 
-  /** Notes rows that this node has committed. */
-  void written(List<Row> rows) {
+  @Override
+  public void written(List<Row> rows) {
     for (Row row : rows) {
       if (row.terms() != null && !row.terms().terms().isEmpty()) {
         lastWritten.put(row.id(), new Written(row.newness(), digest(row.terms())));

@@ -1,8 +1,9 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.registry.store.table.IndexSql.Sql;
+import io.supervised.engine.registry.store.table.Sql;
+import io.supervised.engine.registry.store.table.StateTerms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,7 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.jdbc.SummarySchema;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
@@ -30,15 +29,23 @@ record SummaryFormat(IndexedType type, long tag) {
   private static final int VERSION = 1;
   private static final int HEADER = 2 * Long.BYTES;
 
+  /** All bits are set, and the database compares summaries as unsigned bytes. */
+  private static final long AFTER_ALL_TIMES = -1;
+
   /** Keeps the longest row of the index below PostgreSQL's limit of 2,704 bytes. */
   private static final int MAX_BYTES = 640;
 
   /** The content of a summary. */
   record Summary(String id, IndexedValues values) {}
 
-  /** {@code installation} is that of {@link SummarySchema}. */
-  static SummaryFormat of(IndexedType type, String installation) {
-    String inputs = VERSION + " " + installation + " " + type.describeValues();
+  /**
+   * The format of a type's summaries.
+   *
+   * @param triggerPeriod identifies the period in which the trigger has dropped the summary of every changed row. A summary from another period
+   *     may be outdated, and has another tag.
+   */
+  static SummaryFormat of(IndexedType type, String triggerPeriod) {
+    String inputs = VERSION + " " + triggerPeriod + " " + type.describeValues();
     return new SummaryFormat(type, Long.parseUnsignedLong(IndexKeys.hash(inputs, Long.BYTES), 16));
   }
 
@@ -58,8 +65,9 @@ record SummaryFormat(IndexedType type, long tag) {
     return header(millis + 1);
   }
 
+  /** Sorts after every summary with this tag. */
   byte[] end() {
-    return header(-1);
+    return header(AFTER_ALL_TIMES);
   }
 
   private byte[] header(long expiry) {

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +22,9 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.EntryTable;
+import io.supervised.engine.registry.store.table.StateTerms;
+import io.supervised.engine.registry.store.table.TransactionalRows;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;

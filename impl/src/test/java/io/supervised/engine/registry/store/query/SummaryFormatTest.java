@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.registry.Expiry;
-import io.supervised.engine.registry.store.table.SummaryFormat.Summary;
+import io.supervised.engine.registry.store.query.SummaryFormat.Summary;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.codec.index.Condition;
@@ -6,11 +6,12 @@ import io.supervised.engine.codec.index.Condition.Range;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.registry.store.table.Sql;
+import io.supervised.engine.registry.store.table.StateTerms;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,36 +42,6 @@ final class IndexSql {
 
   private final List<Condition> direct;
   private final List<Condition> others;
-
-  /** A statement or a part of one. */
-  record Sql(String text, List<Object> values) {
-    static Sql of(String text, Object... values) {
-      return new Sql(text, List.of(values));
-    }
-
-    static Sql join(String separator, List<Sql> parts) {
-      StringJoiner text = new StringJoiner(separator);
-      List<Object> values = new ArrayList<>();
-      for (Sql part : parts) {
-        text.add(part.text());
-        values.addAll(part.values());
-      }
-      return new Sql(text.toString(), values);
-    }
-
-    static Sql concat(Sql... parts) {
-      return join("", List.of(parts));
-    }
-
-    /** The expression for the number of rows of this query. */
-    Sql count() {
-      return within("(SELECT COUNT(*) FROM (", ") p)");
-    }
-
-    Sql within(String before, String after) {
-      return new Sql(before + text + after, values);
-    }
-  }
 
   /**
    * The terms that one statement reads.

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import static java.util.Objects.requireNonNull;
 
@@ -6,8 +6,11 @@ import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.store.table.IndexSql.Sql;
-import io.supervised.engine.registry.store.table.SummaryFormat.Summary;
+import io.supervised.engine.registry.store.query.SummaryFormat.Summary;
+import io.supervised.engine.registry.store.table.EntryTable;
+import io.supervised.engine.registry.store.table.PostgreSqlPlans;
+import io.supervised.engine.registry.store.table.Sql;
+import io.supervised.engine.registry.store.table.StateTerms;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

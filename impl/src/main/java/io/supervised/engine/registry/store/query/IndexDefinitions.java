@@ -1,6 +1,8 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.query;
 
 import io.supervised.engine.codec.index.IndexKeys;
+import io.supervised.engine.registry.store.table.EntryTable;
+import io.supervised.engine.registry.store.table.StateTerms;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
