@@ -2,6 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.StateVersion;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,10 +37,10 @@ public interface LocalChildren {
   }
 
   /**
-   * The {@linkplain io.supervised.engine.child.StateVersions version} of a child's state, without activating the child. Does not block. Empty if
+   * The {@linkplain StateVersion version} of a child's state, without activating the child. Does not block. Empty if
    * this node cannot answer for the name now.
    */
-  default CompletionStage<Optional<String>> versionOf(String name) {
+  default CompletionStage<Optional<StateVersion>> versionOf(String name) {
     return CompletableFuture.completedStage(Optional.empty());
   }
 }

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.engine.call.CallFrame.Interest;
-import io.supervised.engine.child.StateVersions;
+import io.supervised.engine.child.StateVersion;
+import io.supervised.engine.child.VersionedValue;
 import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ final class Watch implements Flow.Subscription {
   private boolean reading = true; // until the start
   private volatile boolean ended;
   private long demand;
-  private String version = "";
+  private StateVersion version = StateVersion.UNKNOWN;
   private @Nullable Object last = NO_VALUE;
   private volatile @Nullable Throwable lastFailure;
 
@@ -112,13 +112,14 @@ final class Watch implements Flow.Subscription {
   }
 
   private synchronized void proceed() {
-    reading = version.isEmpty() && demand > 0;
+    boolean hasRead = !version.equals(StateVersion.UNKNOWN);
+    reading = !hasRead && demand > 0;
     if (reading) {
       node.callbacks.execute(this::read);
-    } else if (!version.isEmpty() && !ended) {
+    } else if (hasRead && !ended) {
       NodeId host = node.cluster.hostOf(child);
-      String known = demand > 0 ? version : StateVersions.childOf(version);
-      holder = node.send(host, new Interest(id, child, known)) ? host : null;
+      StateVersion known = demand > 0 ? version : version.withAnyState();
+      holder = node.send(host, new Interest(id, child, known.text())) ? host : null;
       askedAt = now();
     }
   }
@@ -154,7 +155,7 @@ final class Watch implements Flow.Subscription {
     }
   }
 
-  private synchronized String version() {
+  private synchronized StateVersion version() {
     return version;
   }
 
@@ -163,7 +164,7 @@ final class Watch implements Flow.Subscription {
       return;
     }
     try {
-      PendingCall call = reads.apply(version());
+      PendingCall call = reads.apply(version().text());
       node.outgoing.add(call);
       var unused = call.outcome().thenAcceptAsync(this::onRead, node.callbacks);
     } catch (RuntimeException refused) {
@@ -172,16 +173,16 @@ final class Watch implements Flow.Subscription {
   }
 
   private void onRead(Outcome outcome) {
-    List<?> versioned;
+    VersionedValue read;
     try {
-      versioned = (List<?>) requireNonNull(outcome.get());
+      read = VersionedValue.ofReply(requireNonNull(outcome.get()));
     } catch (Throwable failed) {
       onFailure(failed);
       return;
     }
     lastFailure = null;
-    Object value = versioned.get(1);
-    if (accept((String) versioned.get(0), value)) {
+    Object value = read.value();
+    if (accept(read.version(), value)) {
       signal(() -> {
         if (!ended) {
           observer.onValue(this, value);
@@ -192,7 +193,7 @@ final class Watch implements Flow.Subscription {
   }
 
   /** Returns whether the observer gets the value. One for which it has no demand is read again later. */
-  private synchronized boolean accept(String readVersion, @Nullable Object value) {
+  private synchronized boolean accept(StateVersion readVersion, @Nullable Object value) {
     if (demand == 0) {
       return false;
     }
@@ -209,7 +210,7 @@ final class Watch implements Flow.Subscription {
     if (DeliveryRules.isTransient(failure)) {
       lastFailure = failure;
       node.scheduler.on(node.callbacks).after(Watches.INTERVAL.toMillis(), this::read);
-    } else if (failure instanceof NoSuchChildException && !version().isEmpty()) {
+    } else if (failure instanceof NoSuchChildException && !version().equals(StateVersion.UNKNOWN)) {
       fail(WatchLog.LOG.deleted(child));
     } else {
       fail(failure);

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.call.CallFrame.Notice;
-import io.supervised.engine.child.StateVersions;
+import io.supervised.engine.child.StateVersion;
 import io.supervised.engine.core.member.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class WatchedChildren {
 
   private record Watcher(NodeId node, long watch) {}
 
-  private record Known(String version, long renewed) {}
+  private record Known(StateVersion version, long renewed) {}
 
   WatchedChildren(
       ChildLocations cluster,
@@ -46,7 +46,7 @@ final class WatchedChildren {
       remove(interest.child(), watcher, any -> true);
       return;
     }
-    Known known = new Known(interest.known(), local.clock().getAsLong());
+    Known known = new Known(StateVersion.parse(interest.known()), local.clock().getAsLong());
     Known before;
     synchronized (this) {
       before =
@@ -78,10 +78,10 @@ final class WatchedChildren {
   private void compare(String child, Map<Watcher, Known> watchers) {
     var unused = local.children().versionOf(child).thenAccept(found -> {
       // A read makes the watcher learn the location of a child that has moved.
-      Optional<String> version =
-          found.or(() -> cluster.remoteLocation(child).map(any -> StateVersions.NONE));
+      Optional<StateVersion> version =
+          found.or(() -> cluster.remoteLocation(child).map(any -> StateVersion.NONE));
       watchers.forEach((watcher, known) -> {
-        if (version.filter(present -> present.startsWith(known.version())).isEmpty()
+        if (version.filter(known.version()::matches).isEmpty()
             && remove(child, watcher, latest -> latest.version().equals(known.version()))) {
           sender.accept(watcher.node(), new Notice(watcher.watch(), version.isPresent()));
         }

@@ -202,7 +202,13 @@ final class ChildCalls implements Callee {
 
   private Instance asSeenBy(@Nullable CallIdentity identity, Instance instance) {
     if (identity instanceof CallIdentity.Watched watched) {
-      return new WatchedInstance(child, instance, watched.version());
+      boolean readsCommittedState =
+          bean().state().filter(StateRules::replicatesEachCall).isPresent()
+              && host.workLoop(bean()).isEmpty()
+              && !host.modes(bean().type()).hasConcurrentWriters();
+      StateVersion known = StateVersion.parse(watched.version());
+      return new WatchedInstance(
+          child.plan().name(), instance, readsCommittedState, known, child::stateVersion);
     }
     return identity == null ? instance : instrument(new DeduplicatingInstance(child, identity));
   }

@@ -150,7 +150,7 @@ public final class ChildHost {
    * @param busiest how many other children to report
    */
   public CallReport calls(Collection<String> named, int busiest) {
-    return CallReport.of(this, named, busiest);
+    return new CallStatistics(children.values(), metrics, countsCalls).report(named, busiest);
   }
 
   /** The running child of that name. */

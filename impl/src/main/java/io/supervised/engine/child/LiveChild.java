@@ -328,6 +328,14 @@ public final class LiveChild implements ChildContext, Movable {
     return Optional.ofNullable(keeper).map(present -> new StateOperations(this, present));
   }
 
+  /** The version of the last checkpoint, which may not be replicated yet. */
+  public StateVersion stateVersion() {
+    StateKeeper state = keeper;
+    return state == null || isTerminating()
+        ? StateVersion.NONE
+        : StateVersion.of(plan.state().startId(), state.checkpoint());
+  }
+
   /** The lifecycle that creates and destroys its instance. */
   InstanceLifecycle lifecycle() {
     return new InstanceLifecycle(this, host.chains(), log);

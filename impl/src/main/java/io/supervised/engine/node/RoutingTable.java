@@ -8,6 +8,7 @@ import io.supervised.engine.call.LocalChildren;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.StartFailure;
+import io.supervised.engine.child.StateVersion;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
@@ -196,7 +197,7 @@ record RoutingTable(NodeWiring parts, UnaryOperator<Callee> services, VersionRea
   }
 
   @Override
-  public CompletionStage<Optional<String>> versionOf(String name) {
+  public CompletionStage<Optional<StateVersion>> versionOf(String name) {
     return versions.versionOf(name);
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.StateVersions;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.StateVersion;
 import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
@@ -18,32 +19,32 @@ import java.util.concurrent.CompletionStage;
 record VersionReader(NodeWiring parts, TaskTimer thread) {
 
   /** As {@link io.supervised.engine.call.LocalChildren#versionOf}. */
-  CompletionStage<Optional<String>> versionOf(String child) {
-    Optional<String> active = parts.host.find(child).map(StateVersions::of);
+  CompletionStage<Optional<StateVersion>> versionOf(String child) {
+    Optional<StateVersion> active = parts.host.find(child).map(LiveChild::stateVersion);
     if (active.isPresent()) {
       return CompletableFuture.completedStage(active);
     }
-    CompletableFuture<Optional<String>> stored = new CompletableFuture<>();
+    CompletableFuture<Optional<StateVersion>> stored = new CompletableFuture<>();
     thread.after(0, () -> stored.complete(read(child)));
     return stored;
   }
 
-  private Optional<String> read(String child) {
+  private Optional<StateVersion> read(String child) {
     try {
       return HeldChild.find(parts.segments, parts.names.segmentOf(child), child)
           .map(held -> held.entry()
               .filter(ChildEntry::isPassivated)
               .map(entry -> ofPassivated(held, entry))
-              .orElse(StateVersions.NONE));
+              .orElse(StateVersion.NONE));
     } catch (RuntimeException unavailable) {
       WatchLog.LOG.debugf(unavailable, "the watchers of '%s' ask again", child);
       return Optional.empty();
     }
   }
 
-  private static String ofPassivated(HeldChild held, ChildEntry entry) {
+  private static StateVersion ofPassivated(HeldChild held, ChildEntry entry) {
     UUID startId = entry.desired().startId();
-    return StateVersions.of(
+    return StateVersion.of(
         startId, held.readState(entry).map(state -> state.stateOf(startId)).orElse(Snapshot.NONE));
   }
 }

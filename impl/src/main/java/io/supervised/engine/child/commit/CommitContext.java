@@ -22,7 +22,23 @@ public interface CommitContext {
   /** The write of a checkpoint with this ledger has ended. Must not block. */
   void written(Ledger ledger, WriteOutcome outcome);
 
-  Creation creation();
+  Existence creation();
+
+  /** Whether the child exists. An entity with {@code @Creates} methods runs before it does, and writes nothing until then. */
+  interface Existence {
+    /** The activation has read its record. */
+    void loaded(boolean hasState);
+
+    /** Whether the entity is known not to exist. */
+    boolean isPending();
+
+    /** A {@code @Creates} method has committed. */
+    void commit();
+
+    boolean permitsWrites();
+
+    void written(WriteOutcome outcome);
+  }
 
   /** Terminates the child, and blocks until all members know or this node can no longer tell them. */
   void terminate();

@@ -6,7 +6,7 @@ import io.supervised.engine.child.state.WriteOutcome;
  * Tracks whether the entity of an activation exists. An entity with {@code @Creates} methods is started before it does, and the first write of its
  * state creates it. The activation therefore writes nothing until such a method commits. Thread-safe.
  */
-public final class Creation {
+public final class Creation implements CommitContext.Existence {
 
   private enum Phase {
     UNREAD,
@@ -29,14 +29,14 @@ public final class Creation {
     return byState ? new Creation(Phase.UNREAD) : DONE;
   }
 
-  /** The activation has read its record. */
+  @Override
   public void loaded(boolean hasState) {
     if (phase == Phase.UNREAD) {
       phase = hasState ? Phase.REPLICATED : Phase.PENDING;
     }
   }
 
-  /** Whether the entity is known not to exist. */
+  @Override
   public boolean isPending() {
     return phase == Phase.PENDING;
   }
@@ -46,17 +46,20 @@ public final class Creation {
     return phase == Phase.REPLICATED;
   }
 
-  boolean permitsWrites() {
+  @Override
+  public boolean permitsWrites() {
     return phase == Phase.COMMITTED || phase == Phase.REPLICATED;
   }
 
-  void commit() {
+  @Override
+  public void commit() {
     if (phase == Phase.PENDING) {
       phase = Phase.COMMITTED;
     }
   }
 
-  void written(WriteOutcome outcome) {
+  @Override
+  public void written(WriteOutcome outcome) {
     if (phase == Phase.COMMITTED && outcome.isSafe()) {
       phase = Phase.REPLICATED;
     }
