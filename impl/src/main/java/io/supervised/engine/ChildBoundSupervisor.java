@@ -4,7 +4,7 @@ import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

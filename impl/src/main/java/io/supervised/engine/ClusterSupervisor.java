@@ -15,7 +15,7 @@ import io.supervised.engine.call.CallRules;
 import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.call.broadcast.Subscriptions;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.cluster.ClusterOptions;

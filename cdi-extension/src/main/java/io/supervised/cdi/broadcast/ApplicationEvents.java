@@ -5,7 +5,7 @@ import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.broadcast.Subscriptions;
-import io.supervised.engine.child.DurableObservers;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.event.ClusterWide;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.TransactionPhase;

@@ -3,7 +3,7 @@ package io.supervised.cdi.broadcast;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.child.DurableObservers;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
 import io.supervised.event.EventDelivery;

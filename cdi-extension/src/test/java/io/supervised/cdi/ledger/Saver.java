@@ -12,7 +12,7 @@ import io.supervised.Run;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.Undeliverable;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.supervised.Receive;
 import io.supervised.Reminder;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;

@@ -4,7 +4,7 @@ import io.supervised.Concurrent;
 import io.supervised.Receive;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
-import io.supervised.engine.child.commit.CreatingMethods;
+import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.Route;
 import java.lang.reflect.Method;
 import java.util.HashMap;

@@ -21,7 +21,7 @@ import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
-import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;

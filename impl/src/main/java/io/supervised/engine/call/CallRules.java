@@ -7,7 +7,7 @@ import io.supervised.Undeliverable;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.TimerRules;
-import io.supervised.engine.child.commit.CreatingMethods;
+import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Receivers;
 import java.lang.annotation.Annotation;

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.base.stub.StubMessages;
 import io.supervised.engine.child.ChildPlan;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;

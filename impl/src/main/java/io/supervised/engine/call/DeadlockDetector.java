@@ -4,7 +4,7 @@ import io.supervised.engine.call.CallFrame.Deadlocked;
 import io.supervised.engine.call.CallFrame.Probe;
 import io.supervised.engine.call.IncomingCalls.Blocker;
 import io.supervised.engine.call.PendingCall.Transmission;
-import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,15 +5,15 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.BeanMethods.Target;
-import io.supervised.engine.child.CallChains;
-import io.supervised.engine.child.Callee;
-import io.supervised.engine.child.CallerThread;
-import io.supervised.engine.child.Delivery;
-import io.supervised.engine.child.Refusal;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.commit.CreatingMethods;
+import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.mailbox.CallerThread;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -82,7 +82,7 @@ final class IncomingCalls {
   /**
    * The execution that a call waits for.
    *
-   * @param run an execution of a child's code, as in {@link io.supervised.engine.child.CallChains#enter}
+   * @param run an execution of a child's code, as in {@link io.supervised.engine.child.mailbox.CallChains#enter}
    * @param begun whether it is the execution of the call itself
    */
   record Blocker(Object run, boolean begun) {}

@@ -1,7 +1,7 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.child.CallChains;
-import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.child.activation.NodeDeliveries;
+import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import java.util.function.LongSupplier;
 

@@ -1,8 +1,8 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.child.Callee;
-import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.StateVersion;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.watch.StateVersion;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

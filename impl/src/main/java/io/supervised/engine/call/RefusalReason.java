@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.child.Refusal;
+import io.supervised.engine.child.mailbox.Refusal;
 
 /** The reason why a node did not run a call. */
 enum RefusalReason {

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.engine.call.CallFrame.Interest;
-import io.supervised.engine.child.StateVersion;
-import io.supervised.engine.child.VersionedValue;
-import io.supervised.engine.child.WatchLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.watch.StateVersion;
+import io.supervised.engine.child.watch.VersionedValue;
+import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.call.CallFrame.Notice;
-import io.supervised.engine.child.StateVersion;
+import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.core.member.NodeId;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.child.WatchLog;
+import io.supervised.engine.child.watch.WatchLog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;

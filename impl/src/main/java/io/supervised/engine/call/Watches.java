@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallFrame.Interest;
 import io.supervised.engine.call.CallFrame.Notice;
-import io.supervised.engine.child.WatchLog;
+import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.Map;

@@ -38,7 +38,7 @@ public record ChildPlan(
     long usedUntil) {
 
   /** The name of the child within its supervisor. */
-  String localName() {
+  public String localName() {
     return supervisor.isEmpty() ? name : name.substring(supervisor.length() + 1);
   }
 }

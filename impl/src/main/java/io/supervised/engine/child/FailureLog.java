@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Keeps children that fail repeatedly from flooding the log: the same failure of a child is logged once a minute. Thread-safe. */
-final class FailureLog {
+public final class FailureLog {
 
   private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -17,12 +17,12 @@ final class FailureLog {
 
   private record Failure(String kind, long loggedAt, int suppressed) {}
 
-  FailureLog(LongSupplier nanos) {
+  public FailureLog(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
   /** Logs a failure in a printable form, unless the same one was logged recently. */
-  void report(String child, Throwable thrown, Consumer<Throwable> log) {
+  public void report(String child, Throwable thrown, Consumer<Throwable> log) {
     long now = nanos.getAsLong();
     Throwable printable = Thrown.printable(thrown);
     String kind = kind(printable);

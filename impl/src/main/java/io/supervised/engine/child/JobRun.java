@@ -16,11 +16,11 @@ public record JobRun(Instant started, long millis, String failure) {
 
   private static final String MARK = "! ";
 
-  String tickKey(String method) {
+  public String tickKey(String method) {
     return method + MARK + millis + " " + failure;
   }
 
-  static Optional<JobRun> in(Map<String, Instant> ticks, String method) {
+  public static Optional<JobRun> in(Map<String, Instant> ticks, String method) {
     return ticks.entrySet().stream()
         .filter(tick -> tick.getKey().startsWith(method + MARK))
         .findFirst()

@@ -3,7 +3,7 @@ package io.supervised.engine.child;
 import org.jspecify.annotations.Nullable;
 
 /** A thread's stack trace as a throwable, for log messages. */
-final class StackOf extends Throwable {
+public final class StackOf extends Throwable {
 
   private static final long serialVersionUID = 1L;
 
@@ -12,12 +12,12 @@ final class StackOf extends Throwable {
     setStackTrace(thread.getStackTrace());
   }
 
-  static StackOf thread(Thread thread) {
+  public static StackOf thread(Thread thread) {
     return new StackOf(thread);
   }
 
   /** The outermost method of the class on the thread's stack; a question mark if there is none. */
-  static String method(Thread thread, Class<?> type) {
+  public static String method(Thread thread, Class<?> type) {
     String method = "?";
     for (StackTraceElement frame : thread.getStackTrace()) { // the innermost first
       if (isOf(frame, type)) {

@@ -4,11 +4,11 @@ import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 
 /** Reports that a child was replaced because of a stuck call; its cause shows the stack trace of the call. */
-final class StuckCallException extends RuntimeException {
+public final class StuckCallException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  StuckCallException(Duration time, Throwable stack) {
+  public StuckCallException(Duration time, Throwable stack) {
     super("a call was stuck for " + Durations.format(time), stack);
   }
 }

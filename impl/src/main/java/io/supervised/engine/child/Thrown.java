@@ -42,7 +42,7 @@ public final class Thrown {
   }
 
   /** Returns the exception, or a substitute for the log if it cannot be printed. */
-  static Throwable printable(Throwable thrown) {
+  public static Throwable printable(Throwable thrown) {
     try {
       thrown.printStackTrace(new PrintWriter(Writer.nullWriter()));
       return thrown;

@@ -1,10 +1,10 @@
 /**
  * Runs the activations of children on this node: creates an instance, restores its state, runs its calls and timers in turn, commits
  * their changes, and destroys it. The {@code segment} area decides whether a child should run; this area executes its start and
- * stop requests and reports the outcome to an {@link io.supervised.engine.child.ActivationListener}.
+ * stop requests and reports the outcome to an {@link io.supervised.engine.child.activation.ActivationListener}.
  *
- * <p>{@link io.supervised.engine.child.ChildHost} holds one {@link io.supervised.engine.child.LiveChild} per activation. Calls,
- * timers ({@code ChildTimers}) and the node's own work ({@link io.supervised.engine.child.MailboxTask}) wait in its {@code Mailbox}.
+ * <p>{@link io.supervised.engine.child.activation.ChildHost} holds one {@link io.supervised.engine.child.activation.LiveChild} per activation. Calls,
+ * timers ({@code ChildTimers}) and the node's own work ({@link io.supervised.engine.child.activation.MailboxTask}) wait in its {@code Mailbox}.
  * After a call, {@code commit.CallCommit} decides whether to commit or roll back, and {@code commit.StateKeeper} writes the state.
  * {@code ChildLedger} holds the reminders, outgoing messages and receipts that are committed with it.
  *

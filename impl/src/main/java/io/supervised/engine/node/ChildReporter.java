@@ -1,9 +1,9 @@
 package io.supervised.engine.node;
 
 import io.supervised.Token;
-import io.supervised.engine.child.ActivationListener;
-import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.ActivationListener;
+import io.supervised.engine.child.activation.ActivationOutcome;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.core.message.Input.SegmentClosed;
 import io.supervised.engine.core.message.Input.SegmentIdle;

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.TombstoneHorizon;

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.call.CallExchange;
-import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
 import io.supervised.engine.core.message.Input.End;

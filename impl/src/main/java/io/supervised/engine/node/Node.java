@@ -8,7 +8,7 @@ import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
@@ -120,7 +120,7 @@ public final class Node {
     return parts.drain;
   }
 
-  /** As {@link io.supervised.engine.child.ChildHost#dispatchEvent}. */
+  /** As {@link io.supervised.engine.child.activation.ChildHost#dispatchEvent}. */
   public void deliverEvent(Class<?> bean, Method method, Object event) {
     parts.host.dispatchEvent(bean, method, event);
   }

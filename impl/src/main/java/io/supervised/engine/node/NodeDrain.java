@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Input.Drain;

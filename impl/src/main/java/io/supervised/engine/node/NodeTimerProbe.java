@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.TimerControl;
+import io.supervised.engine.child.activation.TimerControl;
 import io.supervised.engine.registry.RegistryKey;
 import java.time.Duration;
 import java.time.Instant;

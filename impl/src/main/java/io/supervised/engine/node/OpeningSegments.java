@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.Token;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.LiveChild;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

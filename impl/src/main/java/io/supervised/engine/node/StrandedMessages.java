@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.child.activation.NodeDeliveries;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;

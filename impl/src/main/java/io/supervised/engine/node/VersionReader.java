@@ -1,8 +1,8 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.StateVersion;
-import io.supervised.engine.child.WatchLog;
+import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.watch.StateVersion;
+import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.hosting.HeldChild;

@@ -4,7 +4,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.Token;
-import io.supervised.engine.child.Presence;
+import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -220,7 +220,7 @@ final class ChildController {
     return replyWhenReplicated(Reply.of(Kind.DONE));
   }
 
-  /** As {@link io.supervised.engine.child.ActivationListener#use}. */
+  /** As {@link io.supervised.engine.child.activation.ActivationListener#use}. */
   CompletionStage<OptionalLong> use() {
     boolean isCovered = record.usedUntil() != EntityFacts.UNTRACKED
         && record.usedUntil() >= context.node().expiryClock();

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.child.Presence;
+import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;

@@ -1,8 +1,8 @@
 package io.supervised.engine.segment;
 
 import io.supervised.RestartLimit;
-import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ActivationOutcome;
+import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.registry.ChildEntry;
 import java.time.Duration;
 import java.time.Instant;

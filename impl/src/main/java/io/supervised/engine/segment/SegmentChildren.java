@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.child.Presence;
+import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,12 +54,12 @@ public interface SegmentChildren {
     return false;
   }
 
-  /** As {@link io.supervised.engine.child.EntityLife#closeForEvents}; false if the activation has ended. */
+  /** As {@link io.supervised.engine.child.activation.EntityLife#closeForEvents}; false if the activation has ended. */
   default boolean closeForEvents(String child, Token token) {
     return true;
   }
 
-  /** As {@link io.supervised.engine.child.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
+  /** As {@link io.supervised.engine.child.activation.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
   default CompletionStage<Boolean> terminateAfterEvents(
       String child, Token token, boolean awaited) {
     return CompletableFuture.completedStage(false);

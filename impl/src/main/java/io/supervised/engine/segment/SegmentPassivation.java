@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Token;
-import io.supervised.engine.child.Presence;
+import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
@@ -72,7 +72,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     return segment.decide(child, name -> name.terminate(DesiredState.NO_OPERATION, true));
   }
 
-  /** As {@link io.supervised.engine.child.ActivationListener#use}. */
+  /** As {@link io.supervised.engine.child.activation.ActivationListener#use}. */
   public CompletionStage<OptionalLong> use(String child, Token activation) {
     expireIfOverdue(child);
     ChildController present = running(child, activation);

@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.child.Presence;
+import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;

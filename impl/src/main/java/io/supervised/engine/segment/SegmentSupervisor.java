@@ -2,7 +2,7 @@ package io.supervised.engine.segment;
 
 import io.supervised.ChildInfo;
 import io.supervised.Token;
-import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;

@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Concurrent;
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.child.CallChains;
-import io.supervised.engine.child.Callee;
-import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.call.BeanMethods.Target;
-import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.call.IncomingCalls.Arrival;
-import io.supervised.engine.child.CallChains;
-import io.supervised.engine.child.Callee;
-import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;

@@ -9,7 +9,7 @@ import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.Request;
-import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;

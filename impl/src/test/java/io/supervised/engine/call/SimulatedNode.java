@@ -1,8 +1,8 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.child.CallChains;
-import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;

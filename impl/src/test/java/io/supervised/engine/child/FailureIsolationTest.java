@@ -19,6 +19,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ThreadKind;
+import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
 import io.supervised.engine.node.event.SupervisorEvent.ChildGivenUp;

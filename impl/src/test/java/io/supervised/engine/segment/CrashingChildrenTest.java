@@ -7,7 +7,7 @@ import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Supervised;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildState;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;

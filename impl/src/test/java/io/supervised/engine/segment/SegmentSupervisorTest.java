@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;

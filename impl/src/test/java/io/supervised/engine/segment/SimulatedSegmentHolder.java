@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
-import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ActivationOutcome;
+import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;

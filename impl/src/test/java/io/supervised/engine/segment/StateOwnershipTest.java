@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Restart;
 import io.supervised.Token;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;

@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Restart;
-import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.activation.ExitReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
-import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.MailboxTask;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.activation.MailboxTask;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;

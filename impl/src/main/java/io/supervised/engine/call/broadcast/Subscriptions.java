@@ -1,6 +1,6 @@
 package io.supervised.engine.call.broadcast;
 
-import io.supervised.engine.child.DurableObservers;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.core.member.Member;
 import java.lang.reflect.Type;
 import java.util.List;

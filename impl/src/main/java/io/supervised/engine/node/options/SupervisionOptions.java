@@ -1,8 +1,8 @@
 package io.supervised.engine.node.options;
 
-import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.executor.ServerExecutor;
 import io.supervised.engine.child.executor.ThreadKind;
+import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.segment.RestartBackoff;
 import java.time.Duration;
 import java.util.Optional;

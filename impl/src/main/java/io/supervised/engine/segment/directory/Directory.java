@@ -8,7 +8,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Responsibility;
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;

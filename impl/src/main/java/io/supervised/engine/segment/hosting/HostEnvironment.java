@@ -2,7 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.ChildEntry;

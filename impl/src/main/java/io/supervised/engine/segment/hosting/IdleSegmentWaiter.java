@@ -2,7 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.child.Movable;
+import io.supervised.engine.child.activation.Movable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

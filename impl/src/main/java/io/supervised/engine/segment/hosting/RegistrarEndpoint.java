@@ -1,11 +1,11 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.base.thread.Batch;
-import io.supervised.engine.child.Callee;
-import io.supervised.engine.child.Delivery;
-import io.supervised.engine.child.Refusal;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.segment.Registrar;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.ChildState;
 import io.supervised.Token;
-import io.supervised.engine.child.ActivationListener;
-import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.Callee;
-import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.activation.ActivationListener;
+import io.supervised.engine.child.activation.ActivationOutcome;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.core.replica.WriteRule;

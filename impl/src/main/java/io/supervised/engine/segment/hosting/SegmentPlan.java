@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.commit.CreatingMethods;
+import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.passivation;
 
 import io.supervised.engine.base.retry.Backoff;
-import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentPassivation;

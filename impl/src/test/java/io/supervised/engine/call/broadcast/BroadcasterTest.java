@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.call.broadcast.EventQueue.Entry;
 import io.supervised.engine.call.broadcast.Subscriptions.Observer;
-import io.supervised.engine.child.DurableObservers;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;

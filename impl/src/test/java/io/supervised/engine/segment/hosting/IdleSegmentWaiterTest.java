@@ -2,7 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.child.Movable;
+import io.supervised.engine.child.activation.Movable;
 import java.time.Duration;
 import java.util.List;
 import java.util.PriorityQueue;

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.child.Delivery;
-import io.supervised.engine.child.Refusal;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;

@@ -1,0 +1,358 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.StateUnavailableException;
+import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.StackOf;
+import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the phase of an activation and ends it exactly once, on the first of a stop request, the end of its work loop, a crash or a failed
+ * start.
+ *
+ * <p>Everything that the child does while it stops has a time limit. After that, its threads are interrupted and soon abandoned, and the
+ * activation counts as ended. Thread-safe.
+ */
+final class ActivationEnd {
+
+  private enum Phase {
+    STARTING,
+    ACTIVE,
+    ENDING,
+    ENDED
+  }
+
+  private final LiveChild child;
+  private final ChildHost host;
+  private final ChildTimers timers;
+  private final ChildCalls calls;
+
+  private volatile Phase phase = Phase.STARTING;
+  private volatile boolean stopRequested;
+  private volatile boolean timedOut;
+  private volatile boolean awaitingCalls;
+  private ExitReason exit = ExitReason.CRASHED; // unless another reason is set
+  private boolean selfInitiated;
+  private @Nullable Throwable cause;
+  private PendingWork work = PendingWork.NONE;
+  private long activeSince;
+  private @Nullable Thread worker;
+  private @Nullable InterruptibleTask loop;
+  private @Nullable StopTimeout limit; // set when the end begins
+
+  /** Creates the tracker for a child that has not started yet. */
+  ActivationEnd(LiveChild child, ChildHost host, ChildTimers timers, ChildCalls calls) {
+    this.child = child;
+    this.host = host;
+    this.timers = timers;
+    this.calls = calls;
+  }
+
+  private ChildPlan plan() {
+    return child.plan();
+  }
+
+  /** Whether the activation is starting or active, and no stop has been requested. */
+  boolean isStartingOrActive() {
+    return !stopRequested && (phase == Phase.STARTING || phase == Phase.ACTIVE);
+  }
+
+  /** Whether the activation is active, and no stop has been requested. */
+  boolean isRunning() {
+    return !stopRequested && phase == Phase.ACTIVE;
+  }
+
+  /** Whether a crash has left the instance in an unknown state, from which no work may continue. */
+  private synchronized boolean hasCrashed() {
+    return selfInitiated && exit.isCrash();
+  }
+
+  /** Whether the running calls can no longer be answered. */
+  boolean hasFailed() {
+    return timedOut || hasCrashed() || !host.runPermit().isValid();
+  }
+
+  // ---- start
+
+  /** Registers this thread as the one that creates the instance; false if the start is not permitted, which ends the activation. */
+  synchronized boolean tryBeginStart() {
+    if (stopRequested || !host.runPermit().isValid()) {
+      exit = ExitReason.NOT_TRIED;
+      complete();
+      return false;
+    }
+    worker = Thread.currentThread();
+    return true;
+  }
+
+  /** Records that no instance was created. The caller must then call {@link #finish}. */
+  synchronized void startFailed(Throwable failure, PendingWork waiting) {
+    work = waiting;
+    worker = null;
+    phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
+    cause = failure;
+    exit =
+        failure instanceof UnreadableStateException || failure instanceof StateUnavailableException
+            ? ExitReason.NOT_TRIED
+            : ExitReason.CRASHED;
+  }
+
+  /**
+   * Makes the child active once its instance exists, unless a stop was requested meanwhile. If this returns false, the caller must call
+   * {@link #finish}.
+   *
+   * @param begin the first actions of an active child; any attempt to end the activation waits for them
+   */
+  synchronized boolean tryActivate(Runnable begin) {
+    worker = null;
+    if (stopRequested || phase == Phase.ENDED) {
+      phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
+      return false;
+    }
+    phase = Phase.ACTIVE;
+    activeSince = System.nanoTime();
+    begin.run();
+    return true;
+  }
+
+  /** Registers the work loop that is about to start. */
+  synchronized void registerLoop(InterruptibleTask task) {
+    loop = task;
+  }
+
+  // ---- causes of the end
+
+  /** Handles a stop request. */
+  void requestStop() {
+    synchronized (this) {
+      if (stopRequested || phase == Phase.ENDED) {
+        return;
+      }
+      stopRequested = true;
+      startStopTimeout(plan().stopTimeout());
+      if (phase != Phase.ACTIVE) {
+        return; // it is starting or ending, and will see the request
+      }
+      phase = Phase.ENDING;
+      interruptLoop();
+    }
+    finishAsync();
+  }
+
+  /** Crashes the activation because a called method has thrown a fatal exception. The caller receives the exception afterwards. */
+  void crashByCall(Throwable thrown) {
+    crashByCall(
+        thrown,
+        plan().stopTimeout(),
+        printable ->
+            ChildLog.LOG.callCrashed(plan().name(), child.node(), child.token(), printable));
+  }
+
+  /** Ends a child that a call has crashed, within the given time. Queued calls wait for the next activation. */
+  void crashByCall(Throwable failure, Duration timeout, Consumer<Throwable> log) {
+    if (beginEnd(ExitReason.CRASHED_BY_CALL, failure, timeout)) {
+      host.holdCalls(child);
+      host.failures().report(plan().name(), failure, log);
+      finishAsync();
+    }
+  }
+
+  /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
+  void endForReload() {
+    if (beginEnd(ExitReason.NOT_TRIED, null, plan().stopTimeout())) {
+      host.holdCalls(child);
+      finishAsync();
+    }
+  }
+
+  void noThreadForLoop(Throwable failure) {
+    ChildLog.LOG.noThreadForLoop(plan().name(), child.node(), child.token(), failure);
+    beginEndAfterLoop(ExitReason.NOT_TRIED, null);
+    finishAsync();
+  }
+
+  /** Ends the work loop of a child that has terminated itself. */
+  synchronized void stopLoop() {
+    interruptLoop();
+  }
+
+  /** Handles the return or the exception of the work loop. */
+  void loopEnded(@Nullable Throwable thrown) {
+    if (child.isTerminating()) {
+      return; // the activation has yet to deliver its outbox
+    }
+    if (beginEndAfterLoop(thrown == null ? ExitReason.NORMAL : ExitReason.CRASHED, thrown)) {
+      if (thrown != null) {
+        host.failures()
+            .report(
+                plan().name(),
+                thrown,
+                printable ->
+                    ChildLog.LOG.crashed(plan().name(), child.node(), child.token(), printable));
+      }
+      finish();
+    }
+  }
+
+  private synchronized boolean beginEndAfterLoop(ExitReason reason, @Nullable Throwable failure) {
+    if (phase == Phase.ACTIVE) {
+      loop = null; // the stop need not wait for it
+    }
+    return beginEnd(reason, failure, plan().stopTimeout());
+  }
+
+  /** Begins to end the activation for this reason; false if it is not active. */
+  private synchronized boolean beginEnd(
+      ExitReason reason, @Nullable Throwable failure, Duration timeout) {
+    if (phase != Phase.ACTIVE) {
+      return false;
+    }
+    phase = Phase.ENDING;
+    selfInitiated = true;
+    exit = reason;
+    cause = failure;
+    StateKeeper keeper = child.keeper();
+    if (keeper != null && reason.isCrash()) {
+      keeper.freeze();
+    }
+    startStopTimeout(timeout);
+    interruptLoop();
+    return true;
+  }
+
+  /** Starts the stop timeout, unless it is already running. */
+  private void startStopTimeout(Duration time) {
+    if (limit == null) {
+      limit = new StopTimeout(host.threads(), this::interrupt, this::abandon);
+      limit.begin(time);
+    }
+  }
+
+  private void interruptLoop() {
+    if (loop != null) {
+      loop.interrupt();
+    }
+  }
+
+  // ---- stop
+
+  /** Ends the activation on another thread. If none is available, the stop timeout ends it. */
+  private void finishAsync() {
+    try {
+      host.threads().execute(this::finish);
+    } catch (RuntimeException | Error noThread) {
+      ChildLog.LOG.noThreadForStop(plan().name(), child.node(), child.token(), noThread);
+    }
+  }
+
+  /** Waits for the work loop and the running calls, then destroys the instance. */
+  void finish() {
+    InterruptibleTask running;
+    Instance ending;
+    synchronized (this) {
+      worker = Thread.currentThread();
+      running = loop;
+      ending = child.detachInstance();
+    }
+    timers.end();
+    calls.close();
+    try {
+      if (running != null) {
+        running.awaitEnd();
+      }
+      awaitingCalls = true;
+      calls.awaitEnd(() -> !hasFailed());
+      stopAwaitingCalls();
+      if (ending != null && !host.deferDestroy(ending)) {
+        child.lifecycle().saveAndDestroy(ending, child.keeper());
+      }
+    } catch (InterruptedException abandoned) {
+      Thread.currentThread().interrupt();
+    } catch (Throwable failed) {
+      ChildLog.LOG.stopFailed(plan().name(), child.node(), child.token(), Thrown.printable(failed));
+    }
+    complete();
+  }
+
+  private synchronized void stopAwaitingCalls() {
+    awaitingCalls = false;
+  }
+
+  /** Interrupts the child's threads when the stop timeout expires. */
+  private synchronized void interrupt() {
+    timedOut = true;
+    interruptLoop();
+    StateKeeper keeper = child.keeper();
+    if (keeper != null) {
+      keeper.replication().timeOut();
+    }
+    calls.interrupt();
+    if (worker != null && !isWaiting()) {
+      worker.interrupt();
+    }
+  }
+
+  /** Whether the worker is waiting for other, interrupted threads instead of running code of the child. */
+  private boolean isWaiting() {
+    return (loop != null && !loop.isDone()) || awaitingCalls || calls.isBusy();
+  }
+
+  /** Abandons the threads that still run when the grace period after the interrupt expires. */
+  private synchronized void abandon() {
+    if (phase == Phase.ENDED) {
+      return;
+    }
+    Thread stuck = stuckThread();
+    if (stuck != null) {
+      ChildLog.LOG.abandoned(
+          plan().name(), child.node(), child.token(), plan().stopTimeout(), StackOf.thread(stuck));
+    }
+    if (worker != null) {
+      worker.interrupt();
+    }
+    complete();
+  }
+
+  private @Nullable Thread stuckThread() {
+    Thread looping = loop == null ? null : loop.thread();
+    if (looping != null) {
+      return looping;
+    }
+    Thread calling = calls.thread();
+    return calling == null ? worker : calling;
+  }
+
+  private synchronized void complete() {
+    worker = null;
+    if (phase == Phase.ENDED) {
+      return;
+    }
+    boolean wasActive = activeSince != 0;
+    phase = Phase.ENDED;
+    if (limit != null) {
+      limit.cancel();
+    }
+    child.closeRecord(); // an abandoned instance leaves its checkpoint too
+    long activeMillis = wasActive
+        ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeSince)
+        : ActivationOutcome.NEVER_ACTIVE;
+    boolean stopped =
+        stopRequested && !selfInitiated; // a crash before the stop request remains a crash
+    host.listener()
+        .ended(
+            child,
+            stopped
+                ? new ActivationOutcome(ExitReason.ASKED, activeMillis, null)
+                : new ActivationOutcome(exit, activeMillis, cause, work));
+    child.usedLedger().ifPresent(ledger -> ledger.scheduler().end());
+  }
+}

@@ -1,0 +1,138 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.Durability;
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.snapshot.LedgerSection;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Starts an activation: creates its instance and, unless it is already stopping, starts its timers, work loop and calls. */
+record ActivationStart(
+    LiveChild child,
+    ChildHost host,
+    LogContext log,
+    ChildTimers timers,
+    @Nullable StateKeeper keeper) {
+
+  /** Runs the code of the bean, which may block. */
+  void begin() {
+    if (!child.end().tryBeginStart()) {
+      return;
+    }
+    Instance created = create();
+    if (created == null || !activate(created)) {
+      child.end().finish();
+    }
+  }
+
+  private @Nullable Instance create() {
+    try {
+      child.loadArguments();
+      if (keeper == null && LedgerSection.of(child.plan().state().open()) != null) {
+        var unused = child.requireKeeper();
+      } else if (keeper != null && child.life().dependsOnRecord()) {
+        keeper.load(); // first, because the new instance may ask whether it exists
+      }
+      return child.lifecycle().create(keeper);
+    } catch (Throwable failed) {
+      String name = child.plan().name();
+      if (failed instanceof UnreadableStateException state
+          && host.rollout().relocate(name, child.bean().name(), state.version())) {
+        host.problems().relocating(name, child.bean(), failed);
+      } else {
+        host.problems().startFailed(name, child.bean(), failed);
+      }
+      // By bean: one cause usually affects all of its children.
+      host.failures()
+          .report(
+              child.bean().name(),
+              failed,
+              printable -> ChildLog.LOG.startFailed(name, child.node(), child.token(), printable));
+      prepareDeliveries(); // if it is terminated meanwhile, its outbox is drained
+      child.end().startFailed(failed, pendingWork());
+      return null;
+    }
+  }
+
+  /** A child that starts on demand is passivated after a failed start, and must be woken again for its reminders and messages. */
+  private PendingWork pendingWork() {
+    long retry = child.now().toEpochMilli() + Backoff.WAKE_UP.millis();
+    try {
+      return child.bean().policy().onDemand().isEmpty()
+          ? PendingWork.NONE
+          : PendingWork.of(child.plan().state().open()).notBefore(retry);
+    } catch (RuntimeException | Error unknown) {
+      return new PendingWork(retry, 0, 0);
+    }
+  }
+
+  /** Returns false if the activation is already stopping. */
+  private boolean activate(Instance created) {
+    SupervisedBean bean = child.bean();
+    host.problems().started(child.plan().name());
+    child.attachInstance(created);
+    prepareDeliveries();
+    boolean active = child.end().tryActivate(() -> {
+      host.listener().started(child);
+      timers.begin(bean.timers(), bean.crons());
+      schedulePeriodicSave();
+      host.workLoop(bean)
+          .filter(any -> !child.isTerminating())
+          .ifPresent(method -> startLoop(created, method));
+    });
+    if (active) {
+      host.resumeCalls(child);
+      child.usedLedger().ifPresent(ledger -> ledger.scheduler().saveSoon());
+      child
+          .state()
+          .ifPresent(StateOperations::reloadIfOutdated); // a newer state may have arrived meanwhile
+      host.listener().callable(child);
+    }
+    return active;
+  }
+
+  /** Deliveries resume after the first write: the previous writer may have died when only some members had the record. */
+  private void prepareDeliveries() {
+    if (NodeDeliveries.ledgerOf(child).backlog().size() > 0 || child.isTerminating()) {
+      var unused = child.ledger();
+    }
+  }
+
+  private void schedulePeriodicSave() {
+    if (keeper != null && keeper.rules().durability() == Durability.EVERY) {
+      timers.saveEvery(keeper.rules().interval(), keeper);
+    }
+  }
+
+  private void startLoop(Instance created, Method method) {
+    InterruptibleTask loop = host.threads().interruptible(() -> run(created, method));
+    child.end().registerLoop(loop);
+    try {
+      host.threads().executeLoop("run-" + child.plan().name(), loop);
+    } catch (OutOfMemoryError noThread) {
+      child.end().noThreadForLoop(noThread);
+    }
+  }
+
+  private void run(Instance running, Method method) {
+    LogContext logged = log.enter();
+    Throwable thrown = null;
+    try {
+      running.invoke(method, new Object[0]);
+    } catch (InvocationTargetException failed) {
+      thrown = failed.getTargetException();
+    } catch (Throwable unusable) {
+      thrown = unusable;
+    }
+    child.end().loopEnded(thrown);
+    LogContext.leave(logged);
+  }
+}

@@ -1,0 +1,466 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Batch;
+import io.supervised.engine.child.ChildWork;
+import io.supervised.engine.child.StackOf;
+import io.supervised.engine.child.StuckCallException;
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.ObservedInstance;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.CallCommit.HeldReply;
+import io.supervised.engine.child.commit.CallMode;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.AsyncResults;
+import io.supervised.engine.child.mailbox.CallCompletion;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.mailbox.CallerThread;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Mailbox;
+import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.child.mailbox.RunningCalls;
+import io.supervised.engine.child.mailbox.RunningCalls.Running;
+import io.supervised.engine.child.mailbox.StuckCallLimits;
+import io.supervised.engine.child.metrics.RecentCalls;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.child.watch.StateVersion;
+import io.supervised.engine.child.watch.WatchedInstance;
+import io.supervised.engine.metrics.LatencyHistogram;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
+final class ChildCalls implements Callee {
+
+  private final LiveChild child;
+  private final ChildHost host;
+  private final LogContext log;
+  private final Mailbox mailbox;
+  private final RunningCalls running = new RunningCalls();
+  private final AsyncResults results = new AsyncResults();
+  private final @Nullable RecentCalls recent; // if they are counted
+
+  private volatile long lastUse; // when the last use began, or the activation
+  private boolean mayHoldReply; // of the call that has the turn
+  private String stageMethod = "?"; // the last one that returned a stage in its turn
+
+  /** Creates an empty mailbox for the activation. */
+  ChildCalls(LiveChild child, ChildHost host, LogContext log) {
+    this.child = child;
+    this.host = host;
+    this.log = log;
+    this.lastUse = host.timerClock().nanoTime();
+    this.recent = host.countsCalls() ? host.metrics().newActivation(child.bean().name()) : null;
+    this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
+  }
+
+  @Override
+  public SupervisedBean bean() {
+    return child.bean();
+  }
+
+  @Override
+  public void enqueue(Delivery call) {
+    mailbox.add(call);
+  }
+
+  @Override
+  public boolean performNow(Delivery call) {
+    if (!mayRunOnThisThread()) {
+      return false;
+    }
+    return call.isConcurrent() ? performConcurrent(call) : performExclusive(call);
+  }
+
+  private boolean mayRunOnThisThread() {
+    Instance instance = child.callable();
+    return instance == null || instance.mayRunOnThisThread();
+  }
+
+  private void dispatch(Delivery call) {
+    CallerThread caller = call.callerThread();
+    if (caller == null || caller.hasDeclined()) {
+      handle(call, true);
+    } else if (caller.isGone()) {
+      call.refuse(Refusal.EXPIRED); // it would run without its request
+    } else if (canRunOnCallerThread(call)) {
+      handle(call, false);
+    } else {
+      caller.decline();
+    }
+  }
+
+  private boolean canRunOnCallerThread(Delivery call) {
+    if (call.identity() != null && child.bean().state().isEmpty()) {
+      return false; // it would join the caller's transaction, which can roll back after the receipt
+    }
+    try {
+      return mayRunOnThisThread();
+    } catch (RuntimeException unknown) {
+      return false; // the mailbox's handler must not throw
+    }
+  }
+
+  private boolean performExclusive(Delivery call) {
+    if (!mailbox.enter()) {
+      return false;
+    }
+    try {
+      handle(call, false);
+    } finally {
+      mailbox.leave();
+    }
+    return true;
+  }
+
+  private boolean performConcurrent(Delivery call) {
+    if (!mailbox.enterConcurrent()) {
+      return false;
+    }
+    try {
+      handle(call, false);
+    } finally {
+      mailbox.leaveConcurrent();
+    }
+    return true;
+  }
+
+  /** Never throws, or the mailbox would stall. */
+  private void handle(Delivery call, boolean onNodeThread) {
+    try {
+      performOrRefuse(call, onNodeThread);
+    } catch (RuntimeException | Error failed) {
+      ChildLog.LOG.callBroken(child.plan().name(), failed);
+    }
+  }
+
+  private void performOrRefuse(Delivery call, boolean onNodeThread) {
+    Instance instance = child.callable();
+    if (call instanceof CallCompletion completion) {
+      completion.commit().run();
+    } else if (instance == null || waitsForTermination(call)) {
+      call.refuse(Refusal.NOT_HERE);
+    } else if (!host.runPermit().isValid()) {
+      call.refuse(Refusal.NO_LEASE);
+    } else if (host.isStoreRefusing() && needsStore(call)) {
+      call.refuse(Refusal.NO_STORE);
+    } else if (isUncreated() && hasCaller(call) && !call.mayCreate()) {
+      call.refuse(Refusal.NO_SUCH_CHILD);
+    } else if (call.countsAsUse()
+        && !child.life().recordUse()
+        && (hasCaller(call) || child.life().hasNothingToRetain())) {
+      call.refuse(Refusal.NOT_HERE); // a caller sends it again, whereas a timer would be lost
+    } else {
+      perform(call, instance, onNodeThread);
+    }
+  }
+
+  private boolean isUncreated() {
+    return child.committing().creation().isPending();
+  }
+
+  private static boolean hasCaller(Delivery call) {
+    return call.identity() != null || call.method().isPresent();
+  }
+
+  /** A call fails instead if the outbox is stuck and no successor can take over, because two terminating children may wait for each other. */
+  private boolean waitsForTermination(Delivery call) {
+    return child.isTerminating()
+        && hasCaller(call)
+        && (child.life().makeWayFor(call)
+            || !(child.ledger().current().backlog().isFailing() || child.life().isStalled()));
+  }
+
+  private boolean needsStore(Delivery call) {
+    if (call.identity() != null) {
+      return !(call.identity() instanceof CallIdentity.Watched);
+    }
+    return child.bean().state().filter(StateRules::replicatesEachCall).isPresent()
+        && call.method()
+            .filter(method -> !host.modes(child.bean().type()).of(method).readOnly())
+            .isPresent();
+  }
+
+  private void perform(Delivery call, Instance instance, boolean onNodeThread) {
+    Running runningCall = running.begin(call, onNodeThread);
+    host.markCallStarted(); // in this order: a concurrent scan sees the call or the flag
+    if (call.countsAsUse() && (hasCaller(call) || !isUncreated())) {
+      lastUse = host.timerClock().nanoTime();
+    }
+    if (!call.isConcurrent()) {
+      mayHoldReply = call.acceptsHeldReply();
+    }
+    LogContext before = log.enter();
+    try {
+      call.perform(asSeenBy(call.identity(), instance));
+    } finally {
+      LogContext.leave(before);
+      running.end(runningCall);
+    }
+  }
+
+  private Instance asSeenBy(@Nullable CallIdentity identity, Instance instance) {
+    if (identity instanceof CallIdentity.Watched watched) {
+      boolean readsCommittedState =
+          bean().state().filter(StateRules::replicatesEachCall).isPresent()
+              && host.workLoop(bean()).isEmpty()
+              && !host.modes(bean().type()).hasConcurrentWriters();
+      StateVersion known = StateVersion.parse(watched.version());
+      return new WatchedInstance(
+          child.plan().name(), instance, readsCommittedState, known, child::stateVersion);
+    }
+    return identity == null ? instance : instrument(new DeduplicatingInstance(child, identity));
+  }
+
+  /** Applies the {@link StageDeadline} to the result that a method has just returned on this thread. */
+  @Nullable
+  Object limitStage(Method method, CallMode mode, @Nullable Object result) {
+    if (!(result instanceof CompletionStage<?> stage)) {
+      return result;
+    } else if (!mode.concurrent()) {
+      stageMethod = method.getName();
+    }
+    Delivery call = mode.atomic() ? running.current().orElse(null) : null;
+    return call == null ? stage : new StageDeadline(child, method, mode).limit(stage, call);
+  }
+
+  /** As {@link io.supervised.engine.child.commit.CommitContext#extendTurn}. */
+  Executor extendTurn() {
+    mailbox.extendTurn();
+    Running waiting =
+        running.beginWait(stageMethod); // so that a stage that never completes is found
+    return task -> host.threads().callbacks().execute(() -> {
+      try {
+        child.lifecycle().run(task);
+      } finally {
+        running.end(waiting);
+        mailbox.endTurn();
+      }
+    });
+  }
+
+  /** As {@link io.supervised.engine.child.commit.CommitContext#complete}. */
+  void complete(Runnable completion, boolean concurrent) {
+    Runnable commit = () -> child.lifecycle().run(completion);
+    if (concurrent) {
+      host.threads().callbacks().execute(commit);
+    } else {
+      mailbox.add(new CallCompletion(commit, () -> completeLater(completion)));
+    }
+  }
+
+  boolean mayHoldReply() {
+    return mayHoldReply;
+  }
+
+  /** As {@link io.supervised.engine.child.commit.CommitContext#replyExecutor}. */
+  Executor replyExecutor(boolean keepTurn, boolean plain) {
+    if (keepTurn) {
+      mailbox.extendTurn();
+    } else {
+      results.countHeld(1); // nothing else makes a stop wait for this reply
+    }
+    return reply -> {
+      Runnable last = () -> {
+        try {
+          reply.run();
+        } finally {
+          if (keepTurn) {
+            mailbox.endTurn();
+          } else {
+            results.countHeld(-1);
+          }
+        }
+      };
+      if (!(plain && Batch.runAtEnd(last))) {
+        host.threads().callbacks().execute(last);
+      }
+    };
+  }
+
+  private void completeLater(Runnable completion) {
+    try {
+      var unused =
+          host.threads().schedule(() -> complete(completion, false), Backoff.BUSY.millis());
+    } catch (RejectedExecutionException nodeStopped) {
+      ChildLog.LOG.trace("the call has already failed with an unknown outcome", nodeStopped);
+    }
+  }
+
+  /** Whether a returned stage is pending, other than that of the call which has the turn. */
+  boolean hasStagesOutsideTurn() {
+    return results.count() > (mailbox.isTurnExtended() ? 1 : 0);
+  }
+
+  /** When the child was last used, by {@code TimerClock.nanoTime}; empty while work is in progress. */
+  OptionalLong idleSince() {
+    return isBusyFor(0) ? OptionalLong.empty() : OptionalLong.of(lastUse);
+  }
+
+  /** Logs each stuck call once, and replaces the child if a call exceeds the abandon limit. Returns whether any call is running. */
+  boolean checkStuckCalls(StuckCallLimits limits) {
+    running.forEach(call -> {
+      if (limits.isStuck(call.nanos()) && call.markReported()) {
+        reportStuck(call);
+      }
+      if (limits.shouldAbandon(call.nanos())) {
+        abandon(call);
+      }
+    });
+    return running.hasRunning();
+  }
+
+  private void reportStuck(Running call) {
+    String name = child.plan().name();
+    String method = call.awaitedMethod();
+    if (method == null) {
+      ChildLog.LOG.stuck(
+          name, child.node(), child.token(), seconds(call), StackOf.thread(call.thread()));
+    } else {
+      ChildLog.LOG.stuckStage(method, name, child.node(), seconds(call));
+    }
+  }
+
+  /** Crashes the child, so that the next activation starts without waiting for the call. */
+  private void abandon(Running call) {
+    Duration time = seconds(call);
+    Throwable stack = StackOf.thread(call.thread());
+    child
+        .end()
+        .crashByCall(
+            new StuckCallException(time, stack),
+            Duration.ZERO,
+            printable -> ChildLog.LOG.replaced(
+                child.plan().name(), child.node(), child.token(), time, stack));
+  }
+
+  private static Duration seconds(Running call) {
+    return Duration.ofNanos(call.nanos()).truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  // ---- from one activation to the next
+
+  /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
+  List<Delivery> drainForSuccessor() {
+    return mailbox.drainForSuccessor();
+  }
+
+  /** Accepts the calls that have waited for this activation, to run after {@link #begin}; false if it is already stopping. */
+  boolean acceptFromPredecessor(List<Delivery> calls) {
+    return mailbox.acceptFromPredecessor(calls);
+  }
+
+  void begin() {
+    if (mailbox.enter()) {
+      mailbox.leave();
+    }
+  }
+
+  /** Wraps the instance to track the stages that it returns and, if calls are counted, their durations. */
+  Instance instrument(Instance instance) {
+    Instance watched = new TrackingInstance(instance, results);
+    return recent == null ? watched : new ObservedInstance(watched, recent);
+  }
+
+  /** The latencies of the last minute; empty if calls are not counted. */
+  LatencyHistogram latencies(long now) {
+    return recent == null ? LatencyHistogram.EMPTY : recent.latencies(now);
+  }
+
+  /** The queued and running calls. */
+  ChildWork work() {
+    Map<String, Long> methods = new TreeMap<>();
+    running.forEach(call -> methods.merge(
+        Objects.requireNonNullElseGet(
+            call.awaitedMethod(),
+            () -> StackOf.method(call.thread(), child.bean().type())),
+        TimeUnit.NANOSECONDS.toMillis(call.nanos()),
+        Math::max));
+    return new ChildWork(mailbox.waiting(), methods);
+  }
+
+  // ---- moves
+
+  /** Whether a call or a scheduled task has been running for at least the given time. */
+  boolean isBusyFor(long nanos) {
+    return results.hasPendingFor(nanos)
+        || (nanos == 0 ? mailbox.isBusy() : running.hasRunningFor(nanos));
+  }
+
+  void hold() {
+    mailbox.hold();
+  }
+
+  void holdForStop() {
+    mailbox.holdForStop();
+  }
+
+  void cancelStop() {
+    mailbox.cancelStop();
+  }
+
+  void resume() {
+    mailbox.resume();
+  }
+
+  // ---- at the end
+
+  /** Refuses the queued calls and all later ones. */
+  void close() {
+    mailbox.close();
+  }
+
+  boolean isBusy() {
+    return mailbox.isBusy();
+  }
+
+  /** Waits for the running calls, and for returned stages for as long as the condition holds. */
+  void awaitEnd(BooleanSupplier awaitStages) throws InterruptedException {
+    mailbox.awaitIdle();
+    results.await(awaitStages);
+    mailbox.awaitIdle();
+  }
+
+  /** Interrupts the calls that do not run on their caller's thread. */
+  void interrupt() {
+    running.interrupt();
+  }
+
+  /** The thread of any running call, or null. */
+  @Nullable
+  Thread thread() {
+    Thread[] one = {null};
+    running.forEach(call -> one[0] = call.thread());
+    return one[0];
+  }
+
+  /** A {@link HeldReply} is not tracked here, because its {@link #replyExecutor} accounts for it. */
+  private record TrackingInstance(Instance instance, AsyncResults results)
+      implements ForwardingInstance {
+
+    @Override
+    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+        throws IllegalAccessException, InvocationTargetException {
+      Object result = instance.invoke(method, arguments);
+      if (result instanceof CompletionStage<?> stage && !(result instanceof HeldReply)) {
+        results.add(stage);
+      }
+      return result;
+    }
+  }
+}

@@ -1,0 +1,383 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.ClusterNode;
+import io.supervised.Token;
+import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.FailureLog;
+import io.supervised.engine.child.RunPermit;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.CallModes;
+import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.mailbox.StuckCallLimits;
+import io.supervised.engine.child.metrics.NodeMetrics;
+import io.supervised.engine.child.state.Rollout;
+import io.supervised.engine.child.timer.TimerClock;
+import io.supervised.engine.codec.Codec;
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Hosts the children that run on this node. Starting and stopping do not block. Thread-safe. */
+public final class ChildHost {
+
+  private static final long MAX_WAIT_MILLIS = 1_000;
+
+  /** Each save takes a thread that calls may need; further children replicate only when they stop. */
+  private static final int MAX_PRE_REPLICATIONS = 200;
+
+  private final int mailboxCapacity;
+  private final ChildThreads threads;
+  private final RunPermit runPermit;
+  private final ActivationListener listener;
+  private final TimerClock timerClock;
+  private final Clock clock;
+  private final Codec stateCodec;
+  private volatile Rollout rollout = Rollout.NONE;
+  private final NodeDeliveries deliveries;
+  private final ChildProblems problems;
+  private final ScheduledJobs jobs = new ScheduledJobs(this);
+  private final Instant startedAt;
+  private final CallChains chains = new CallChains();
+  private final FailureLog failures = new FailureLog(System::nanoTime);
+
+  private final Map<Class<?>, Optional<Method>> loops = new ConcurrentHashMap<>();
+  private final Map<Class<?>, CallModes> modes = new ConcurrentHashMap<>();
+  private volatile BooleanSupplier storeRefusing = () -> false;
+  private final Map<String, LiveChild> children = new ConcurrentHashMap<>();
+  private final Semaphore preReplications = new Semaphore(MAX_PRE_REPLICATIONS);
+  private final NodeMetrics metrics = new NodeMetrics(System.nanoTime());
+  private volatile boolean countsCalls;
+  private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
+  private volatile @Nullable Queue<Instance> undestroyed; // set by a simulated kill
+  private volatile boolean called; // since the last scan for running calls
+
+  /**
+   * Creates a host without children.
+   *
+   * @param mailboxCapacity how many calls may wait for a child
+   * @param clock the clock for the children's cron schedules
+   * @param stateCodec serializes and deserializes the states of children
+   */
+  public ChildHost(
+      int mailboxCapacity,
+      ChildThreads threads,
+      RunPermit runPermit,
+      ActivationListener listener,
+      Clock clock,
+      Codec stateCodec) {
+    this.mailboxCapacity = mailboxCapacity;
+    this.threads = threads;
+    this.runPermit = runPermit;
+    this.listener = listener;
+    this.timerClock = new TimerClock(clock);
+    this.clock = timerClock.withZone(clock.getZone());
+    this.startedAt = clock.instant();
+    this.stateCodec = stateCodec;
+    this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
+    this.problems = new ChildProblems(deliveries);
+  }
+
+  /** Starts a child in the incarnation {@code node} of this node. */
+  public void start(ChildPlan plan, Token token, ClusterNode node) {
+    LiveChild live = new LiveChild(plan, node, token, this);
+    children.put(plan.name(), live);
+    listener.starting(live);
+    try {
+      live.start();
+    } catch (RuntimeException | Error noThread) {
+      forget(live);
+      throw noThread;
+    }
+  }
+
+  /** Saves the state of a child ahead of its stop, while it keeps running. Completes when the save ends, with any outcome, or immediately if too many are in progress. */
+  public CompletableFuture<Void> preReplicate(String child, Token token) {
+    LiveChild live = children.get(child);
+    return live != null && live.token().equals(token) && preReplications.tryAcquire()
+        ? live.preReplicate().whenComplete((done, failure) -> preReplications.release())
+        : CompletableFuture.completedFuture(null);
+  }
+
+  public void stop(String child, Token token) {
+    LiveChild live = children.get(child);
+    if (live != null && live.token().equals(token)) {
+      live.stop();
+    }
+  }
+
+  /** Removes an activation that has ended, unless the next one has replaced it. */
+  public void forget(LiveChild ended) {
+    children.remove(ended.plan().name(), ended);
+    ended.resources().releaseAll(ended.plan().name());
+  }
+
+  /** Enables call statistics for monitoring. Must be called before the first child starts. */
+  public void countCalls() {
+    countsCalls = true;
+  }
+
+  public boolean countsCalls() {
+    return countsCalls;
+  }
+
+  public NodeMetrics metrics() {
+    return metrics;
+  }
+
+  public NodeDeliveries deliveries() {
+    return deliveries;
+  }
+
+  public ScheduledJobs jobs() {
+    return jobs;
+  }
+
+  /**
+   * Returns the call statistics of this node's children for the last minute. Scans all children.
+   *
+   * @param named the children to report, whether or not they run here
+   * @param busiest how many other children to report
+   */
+  public CallReport calls(Collection<String> named, int busiest) {
+    return new CallStatistics(children.values(), metrics, countsCalls).report(named, busiest);
+  }
+
+  /** The running child of that name. */
+  public Optional<LiveChild> find(String name) {
+    return Optional.ofNullable(children.get(name)).filter(LiveChild::isRunning);
+  }
+
+  /** The running child of that name, or the queue that holds its calls until it runs again; null if there is neither. */
+  public @Nullable Callee callee(String name) {
+    WaitingCalls held = waiting.get(name);
+    if (held != null) {
+      return held;
+    }
+    LiveChild live = children.get(name);
+    return live != null && live.isRunning() ? live.calls() : null;
+  }
+
+  /** Holds the queued calls for a limited time for the next activation, after a call has ended the current one. */
+  void holdCalls(LiveChild ended) {
+    String name = ended.plan().name();
+    WaitingCalls calls =
+        new WaitingCalls(ended.bean(), mailboxCapacity, ended.calls().drainForSuccessor());
+    WaitingCalls before = waiting.put(name, calls);
+    if (before != null) {
+      before.end();
+    }
+    var unused = threads.schedule(() -> end(name, calls), MAX_WAIT_MILLIS);
+  }
+
+  /** Passes the waiting calls to the next activation. */
+  void resumeCalls(LiveChild live) {
+    String name = live.plan().name();
+    WaitingCalls calls = waiting.get(name);
+    if (calls != null && live.bean().type() != calls.bean().type()) {
+      end(name, calls);
+    } else if (calls != null && calls.transferTo(live)) {
+      waiting.remove(name, calls);
+    }
+  }
+
+  /** Refuses the waiting calls, because the child will not be activated here soon. */
+  public void refuseWaitingCalls(String name) {
+    WaitingCalls calls = waiting.get(name);
+    if (calls != null) {
+      end(name, calls);
+    }
+  }
+
+  private void end(String name, WaitingCalls calls) {
+    waiting.remove(name, calls);
+    calls.end();
+  }
+
+  /** The activation with that token, from its beginning to its end. */
+  public Optional<LiveChild> find(String name, Token token) {
+    return Optional.ofNullable(children.get(name)).filter(live -> live.token().equals(token));
+  }
+
+  /** The names of the running children, in order. */
+  public Set<String> names() {
+    Set<String> names = new TreeSet<>();
+    children.values().stream()
+        .filter(LiveChild::isRunning)
+        .map(child -> child.plan().name())
+        .forEach(names::add);
+    return names;
+  }
+
+  /** The states of the running children. */
+  public Stream<StateOperations> runningStates() {
+    return children.values().stream()
+        .filter(LiveChild::isRunning)
+        .flatMap(child -> child.state().stream());
+  }
+
+  /** The running children of a bean. */
+  public List<LiveChild> running(SupervisedBean bean) {
+    return children.values().stream()
+        .filter(child -> child.bean().name().equals(bean.name()) && child.isRunning())
+        .toList();
+  }
+
+  /** The running children that have reached the idle limit of their beans. */
+  public List<LiveChild> idleChildren() {
+    return children.values().stream().filter(LiveChild::isIdleTimeoutReached).toList();
+  }
+
+  /** The longest stop timeout of any child, but at least {@code min}. */
+  public Duration maxStopTimeout(Duration min) {
+    return children.values().stream()
+        .map(child -> child.plan().stopTimeout())
+        .reduce(min, (one, other) -> one.compareTo(other) >= 0 ? one : other);
+  }
+
+  /** Calls a method on all children of a bean, in their turn. Includes children that are starting, which would otherwise miss the event. */
+  public void dispatchEvent(Class<?> bean, Method method, Object event) {
+    children.values().stream()
+        .filter(child -> child.bean().type() == bean && child.isActive())
+        .forEach(child -> child.dispatchEvent(method, event));
+  }
+
+  /** The child whose instance the object is; scans all children of this node. */
+  public Optional<LiveChild> findByInstance(Object instance) {
+    return children.values().stream()
+        .filter(child -> child.isInstance(instance))
+        .findFirst();
+  }
+
+  /** Logs stuck calls, and replaces children whose calls exceed the abandon limit. To be called periodically. */
+  public void checkStuckCalls(StuckCallLimits limits) {
+    if (!called) {
+      return; // a node with many idle children has nothing to do
+    }
+    called = false;
+    for (LiveChild child : children.values()) {
+      if (child.calls().checkStuckCalls(limits)) {
+        called = true;
+      }
+    }
+  }
+
+  /** Records that a call has started, for the next scan for stuck calls. */
+  void markCallStarted() {
+    if (!called) { // avoids a contended write in every call
+      called = true;
+    }
+  }
+
+  /** The work loop of a bean; each bean class is inspected once. */
+  Optional<Method> workLoop(SupervisedBean bean) {
+    return loops.computeIfAbsent(bean.type(), type -> bean.workLoop());
+  }
+
+  CallModes modes(Class<?> bean) {
+    return modes.computeIfAbsent(bean, CallModes::new);
+  }
+
+  /** Refuses work that needs the store while the condition holds. */
+  public void refuseWhile(BooleanSupplier storeFails) {
+    storeRefusing = storeFails;
+  }
+
+  public boolean isStoreRefusing() {
+    return storeRefusing.getAsBoolean();
+  }
+
+  /** Simulates a killed process: stopping children run no callbacks. Returns the action that destroys their instances afterwards. */
+  public Runnable suspendCallbacks() {
+    Queue<Instance> instances = new ConcurrentLinkedQueue<>();
+    undestroyed = instances;
+    return () -> {
+      for (Instance next = instances.poll(); next != null; next = instances.poll()) {
+        next.destroy();
+      }
+    };
+  }
+
+  /** Takes over the instance of a stopped child if callbacks are suspended. */
+  boolean deferDestroy(Instance instance) {
+    Queue<Instance> instances = undestroyed;
+    return instances != null && instances.add(instance);
+  }
+
+  int mailboxCapacity() {
+    return mailboxCapacity;
+  }
+
+  ChildThreads threads() {
+    return threads;
+  }
+
+  RunPermit runPermit() {
+    return runPermit;
+  }
+
+  ActivationListener listener() {
+    return listener;
+  }
+
+  public ChildProblems problems() {
+    return problems;
+  }
+
+  /** When this node started. */
+  public Instant startedAt() {
+    return startedAt;
+  }
+
+  FailureLog failures() {
+    return failures;
+  }
+
+  public TimerClock timerClock() {
+    return timerClock;
+  }
+
+  Collection<LiveChild> all() {
+    return children.values();
+  }
+
+  Clock clock() {
+    return clock;
+  }
+
+  public Codec stateCodec() {
+    return stateCodec;
+  }
+
+  /** Connects the children to the releases of the cluster; called before any child starts. */
+  public void setRollout(Rollout releases) {
+    rollout = releases;
+  }
+
+  public Rollout rollout() {
+    return rollout;
+  }
+
+  /** The call chains in which the code of these children runs. */
+  public CallChains chains() {
+    return chains;
+  }
+}

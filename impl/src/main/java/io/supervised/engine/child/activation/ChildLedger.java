@@ -1,0 +1,356 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.Child;
+import io.supervised.OutboxFullException;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.commit.CallTransactions;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.delivery.DurableObservers;
+import io.supervised.engine.child.ledger.Attempts;
+import io.supervised.engine.child.ledger.Backlog;
+import io.supervised.engine.child.ledger.CronRule;
+import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.MessageId;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Route;
+import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.snapshot.LedgerSection;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the reminders and messages of one activation and enters them in its ledger. Thread-safe. */
+final class ChildLedger {
+  private static final Duration MAX_DELAY = ChronoUnit.MILLENNIA.getDuration();
+  private static final String NAME = "The name of a reminder";
+
+  /** The size limit of the backlog, as a multiple of that of a state. */
+  private static final int BACKLOG_SIZE_FACTOR = 4;
+
+  private static final int HARD_LIMIT = 256 << 20;
+
+  private final LiveChild child;
+  private final ChildHost host;
+  private final StateKeeper keeper;
+  private final DeliveryScheduler scheduler;
+  private final ChildReceipts receipts;
+  private final DeliveryFailures failures;
+  private final AtomicInteger terminationRequests = new AtomicInteger();
+  private final UUID stream = UUID.randomUUID();
+  private final AtomicLong sequence = new AtomicLong();
+
+  ChildLedger(LiveChild child, ChildHost host, StateKeeper keeper) {
+    this.child = child;
+    this.host = host;
+    this.keeper = keeper;
+    List<PendingMessage> inherited = current().backlog().possiblyInFlight();
+    this.scheduler = new DeliveryScheduler(child, host, keeper, inherited);
+    this.failures = new DeliveryFailures(child, host, !inherited.isEmpty());
+    this.receipts = new ChildReceipts(child, host, keeper);
+  }
+
+  DeliveryScheduler scheduler() {
+    return scheduler;
+  }
+
+  ChildReceipts receipts() {
+    return receipts;
+  }
+
+  DeliveryFailures failures() {
+    return failures;
+  }
+
+  Ledger current() {
+    return keeper.ledger().get();
+  }
+
+  StoredValues values() {
+    return host.deliveries().values(child.bean().type());
+  }
+
+  DeliveryRules rules() {
+    return host.deliveries().rules(child.bean().type());
+  }
+
+  MessageId nextId() {
+    return new MessageId(stream, sequence.incrementAndGet());
+  }
+
+  /** A child is not passivated while a delivery is due or a stalled termination retries one, and does not expire while any is pending. */
+  boolean keepsChildActive() {
+    if (current().terminating() && current().hasEvents()) {
+      return true; // as a passivated child, it would seem to exist
+    } else if (child.life().isStalled() && current().work().due() != PendingWork.NEVER) {
+      return true; // the next activation would not know, and stall again
+    }
+    return child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
+        ? current().work().due() <= child.now().toEpochMilli()
+        : !current().work().isNone();
+  }
+
+  void remindAfter(
+      @Nullable String name, @Nullable Duration delay, boolean periodic, @Nullable Object message) {
+    change(() -> {
+      String checked = DeliveryRules.checkName(NAME, name);
+      if (delay == null || delay.compareTo(MAX_DELAY) > 0 || (periodic && !isPeriod(delay))) {
+        throw LedgerLog.LOG.invalidTime(checked, String.valueOf(delay));
+      }
+      return reminder(
+          new Route.ToSelf(checked, periodic ? delay.toMillis() : 0),
+          delay.isNegative() ? child.now() : child.now().plus(delay),
+          false,
+          message);
+    });
+  }
+
+  void remindAt(@Nullable String name, @Nullable Instant due, @Nullable Object message) {
+    change(() -> {
+      String checked = DeliveryRules.checkName(NAME, name);
+      if (due == null || due.isAfter(child.now().plus(MAX_DELAY))) {
+        throw LedgerLog.LOG.invalidTime(checked, String.valueOf(due));
+      }
+      return reminder(
+          new Route.ToSelf(checked, 0),
+          due.isBefore(Instant.EPOCH) ? Instant.EPOCH : due,
+          true,
+          message);
+    });
+  }
+
+  void remindFrom(
+      @Nullable String name,
+      @Nullable Instant first,
+      @Nullable Duration period,
+      @Nullable Object message) {
+    change(() -> {
+      String checked = DeliveryRules.checkName(NAME, name);
+      if (period == null || !isPeriod(period)) {
+        throw LedgerLog.LOG.invalidTime(checked, String.valueOf(period));
+      } else if (first == null
+          || first.isBefore(Instant.EPOCH)
+          || first.isAfter(child.now().plus(MAX_DELAY))) {
+        throw LedgerLog.LOG.invalidFirstTime(checked, String.valueOf(first));
+      }
+      return reminder(new Route.ToSelf(checked, period.toMillis()), first, true, message);
+    });
+  }
+
+  private static boolean isPeriod(Duration period) {
+    return period.compareTo(Duration.ofMillis(1)) >= 0 && period.compareTo(MAX_DELAY) <= 0;
+  }
+
+  void remindByCron(
+      @Nullable String name,
+      @Nullable String expression,
+      @Nullable ZoneId zone,
+      @Nullable Object message) {
+    change(() -> {
+      String checked = DeliveryRules.checkName(NAME, name);
+      CronRule rule = new CronRule(
+          DeliveryRules.checkName("The cron expression of a reminder", expression),
+          DeliveryRules.checkName(
+              "The time zone of a reminder", zone == null ? null : zone.getId()));
+      Instant first = Instant.ofEpochMilli(rule.nextAfter(child.now().toEpochMilli()));
+      if (!host.rollout().allows(CronRule.LEVEL)) {
+        throw LedgerLog.LOG.cronBeforeUpgrade(checked);
+      }
+      return reminder(new Route.ToSelf(checked, 0, rule), first, false, message);
+    });
+  }
+
+  private UnaryOperator<Ledger> reminder(
+      Route.ToSelf route, Instant due, boolean explicit, @Nullable Object message) {
+    if (message == null) {
+      throw LedgerLog.LOG.noMessage();
+    }
+    var unused = values().receivers().find(message);
+    long time = due.plusMillis(1).minusNanos(1).toEpochMilli(); // rounded up: never early
+    PendingMessage reminder = new PendingMessage(
+        nextId(),
+        route,
+        time,
+        message.getClass().getName(),
+        values().write(message),
+        Attempts.startingAt(time, Attempts.Status.NOT_APPLIED));
+    // Activations and rollbacks repeat their callbacks, which must not postpone or reset a
+    // reminder.
+    boolean repeated = child.committing().isInitializing() || keeper.isInRollbackCallbacks();
+    return ledger -> ledger.with(backlog -> bounded(
+        backlog,
+        backlog
+            .find(reminder.label())
+            .filter(existing -> repeated && existing.repeatsLike(reminder))
+            .map(existing -> existing.redeclared(reminder, explicit))
+            .orElse(reminder)));
+  }
+
+  boolean cancelReminder(@Nullable String name) {
+    String label = PendingMessage.labelOfReminder(DeliveryRules.checkName(NAME, name));
+    boolean present = current().backlog().find(label).isPresent();
+    if (present) {
+      change(() -> ledger -> ledger.with(backlog -> backlog.remove(label)));
+    }
+    return present;
+  }
+
+  void send(@Nullable Child<?> receiver, @Nullable Object message) {
+    change(() -> {
+      if (message == null) {
+        throw LedgerLog.LOG.noMessage();
+      }
+      if (!(receiver instanceof Route.Receiver target)) {
+        throw LedgerLog.LOG.invalidReceiver(String.valueOf(receiver));
+      }
+      Route.ToChild route = target.routeFor(message);
+      if (!host.deliveries().directory().isPossible(route.child(), target.type())) {
+        throw LedgerLog.LOG.impossibleReceiver(route.child());
+      }
+      return outgoing(route, message);
+    });
+  }
+
+  void fire(Object event, Set<String> tags) {
+    change(() -> {
+      DurableObservers observers = host.deliveries().observers();
+      Set<String> implied = observers.tagsOfClass().apply(event);
+      List<String> further =
+          tags.stream().filter(tag -> !implied.contains(tag)).sorted().toList();
+      var unused = observers.of(event, further);
+      if (!host.rollout().allows(Route.ToObservers.LEVEL)) {
+        throw LedgerLog.LOG.eventBeforeUpgrade(event.getClass().getName());
+      }
+      UnaryOperator<Ledger> enqueue = outgoing(new Route.ToObservers(further), event);
+      return ledger -> {
+        child.life().checkAcceptsEvents();
+        return enqueue.apply(ledger);
+      };
+    });
+  }
+
+  private UnaryOperator<Ledger> outgoing(Route route, Object message) {
+    byte[] payload = values().write(message);
+    // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
+    return ledger -> ledger.with(backlog -> enqueue(
+        backlog,
+        new PendingMessage(
+            nextId(),
+            route,
+            child.now().toEpochMilli(),
+            message.getClass().getName(),
+            payload,
+            Attempts.startingAt(Attempts.RELEASED, Attempts.Status.NOT_APPLIED))));
+  }
+
+  /** A receiver that fails must not exhaust the outbox, or fail the calls that also serve other receivers if that can be avoided. */
+  private Backlog enqueue(Backlog backlog, PendingMessage message) {
+    String receiver = message.receiver();
+    Optional<Attempts> failing = backlog
+        .nextTo(receiver, null)
+        .map(PendingMessage::attempts)
+        .filter(first -> first.failures() > 0);
+    if (backlog.countTo(receiver) < rules().outboxCapacity()
+        && (failing.isEmpty() || backlog.bytesTo(receiver) < maxBytes() / 2)) {
+      return bounded(backlog, message);
+    }
+    OutboxFullException full =
+        LedgerLog.LOG.outboxFull(child.plan().name(), receiver, backlog.countTo(receiver));
+    if (failing.isPresent() && failures.hasHandler(message)) {
+      return bounded(backlog, message.with(failures.undeliverable(message, full)));
+    } else if (failing.filter(Attempts::isParked).isPresent()
+        && !message.isEvent()
+        && !host.deliveries().directory().exists(receiver)) {
+      host.deliveries().overflows().add(child.plan().name(), 1);
+      return backlog;
+    }
+    throw full;
+  }
+
+  private Backlog bounded(Backlog backlog, PendingMessage added) {
+    Backlog next = backlog.put(added);
+    if (next.bytes() > Math.max(maxBytes(), backlog.bytes())) {
+      throw LedgerLog.LOG.tooLarge(child.plan().name(), maxBytes());
+    }
+    return next;
+  }
+
+  private int maxBytes() {
+    return (int) Math.min(HARD_LIMIT, (long) BACKLOG_SIZE_FACTOR * values().maxBytes());
+  }
+
+  /** Enters the child's own termination in the ledger; false if the ledger cannot take it. */
+  boolean terminate() {
+    if (keeper.isFrozen()
+        || (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint()))
+        || CallTransactions.isInReversibleConcurrentCallOf(child.committing())) {
+      return false;
+    }
+    terminationRequests.incrementAndGet();
+    change(() -> ledger -> ledger.withTermination(true));
+    return true;
+  }
+
+  /**
+   * Commits a termination by another caller, which waits for the durable events alone. Called in the child's turn. Completes with whether it is
+   * replicated.
+   */
+  CompletionStage<Boolean> terminateAfterEvents() {
+    Backlog before = current().backlog();
+    return keeper
+        .amend(ledger -> ledger
+            .withTermination(true)
+            .with(backlog -> backlog.without(entry -> !entry.isEvent())))
+        .thenApplyAsync(
+            outcome -> {
+              scheduler.drain(before.without(PendingMessage::isEvent));
+              return outcome.isSafe();
+            },
+            host.threads().callbacks());
+  }
+
+  int terminationRequests() {
+    return terminationRequests.get();
+  }
+
+  /** Throws unless this activation can commit a change of its ledger. */
+  void checkWritable() {
+    if (keeper.isFrozen()) {
+      throw child.committing().outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+
+    } else if (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint())) {
+      throw LedgerLog.LOG.foreignState(child.plan().name());
+    }
+  }
+
+  private void change(Supplier<UnaryOperator<Ledger>> validated) {
+    try {
+      checkWritable();
+      if (CallTransactions.isInReversibleConcurrentCallOf(child.committing())) {
+        throw LedgerLog.LOG.concurrentRollback(child.plan().name());
+      }
+      keeper.ledger().change(validated.get());
+    } catch (RuntimeException refused) {
+      keeper.ledger().refused(refused);
+      throw refused;
+    }
+    if (!CallTransactions.isInCallOf(child.committing())) {
+      keeper.markStale();
+      scheduler.saveSoon();
+    }
+  }
+}

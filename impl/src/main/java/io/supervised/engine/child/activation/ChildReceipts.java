@@ -1,0 +1,172 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.engine.child.commit.CallReceipt;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.MessageId;
+import io.supervised.engine.child.ledger.Receipt;
+import io.supervised.engine.child.ledger.ReceiptArchive;
+import io.supervised.engine.child.ledger.ReceiptKind;
+import io.supervised.engine.child.ledger.ReceiptLog;
+import io.supervised.engine.child.ledger.StoredOutcomes;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the keyed calls and incoming messages of one activation unless they are duplicates, and records their receipts. Used in the child's turn. */
+final class ChildReceipts {
+  private final LiveChild child;
+  private final ChildHost host;
+  private final StateKeeper keeper;
+  private final Map<ReceiptKind, ReceiptArchive> archives = new EnumMap<>(ReceiptKind.class);
+
+  ChildReceipts(LiveChild child, ChildHost host, StateKeeper keeper) {
+    this.child = child;
+    this.host = host;
+    this.keeper = keeper;
+  }
+
+  @Nullable
+  Object call(UUID key, Method method, @Nullable Object[] arguments)
+      throws IllegalAccessException, InvocationTargetException {
+    host.deliveries().warnIfKeysExpireEarly(child.bean());
+    StoredOutcomes outcomes = new StoredOutcomes(child.ledger().values(), host.stateCodec());
+    long expiry = now() - child.ledger().rules().keyRetention();
+    Optional<Receipt> earlier = archive(ReceiptKind.KEY)
+        .find(log(ReceiptKind.KEY), key)
+        .filter(receipt -> receipt.time() >= expiry);
+    if (earlier.isPresent()) {
+      keeper.replication().writeAndAwait(); // the first call may not have been acknowledged
+      if (!outcomes.repeats(earlier.get(), method, arguments)) {
+        throw LedgerLog.LOG.conflict(name());
+      }
+      return outcomes.replay(name(), child.node().name(), method, earlier.get());
+    }
+    long fingerprint = outcomes.fingerprint(method, arguments);
+    return child.committing().commit(method, arguments, new CallReceipt() {
+      @Override
+      public boolean isDelivery() {
+        return false;
+      }
+
+      @Override
+      public void record(@Nullable Object result, @Nullable Throwable thrown) {
+        add(
+            ReceiptKind.KEY,
+            new Receipt(key, now(), fingerprint, outcomes.write(result, thrown)),
+            expiry);
+      }
+
+      @Override
+      public void recordUnfinished() {
+        add(ReceiptKind.KEY, new Receipt(key, now(), fingerprint, outcomes.unfinished()), expiry);
+      }
+    });
+  }
+
+  @Nullable
+  Object receive(CallIdentity.Sequenced message, Method handler, @Nullable Object[] arguments)
+      throws IllegalAccessException, InvocationTargetException {
+    MessageId id = message.id();
+    ReceiptArchive archive = archive(ReceiptKind.SENDER);
+    Optional<Receipt> last = archive.find(log(ReceiptKind.SENDER), id.stream());
+    if (last.isPresent() && last.get().check() >= id.sequence()) {
+      keeper.replication().writeAndAwait();
+      return null;
+    } else if (last.isEmpty() && archive.mayHaveForgotten(message.sent())) {
+      throw LedgerLog.LOG.senderForgotten(name(), Instant.ofEpochMilli(message.sent()));
+    }
+    // Never before any message of the stream was sent, so the check above holds with any clock
+    // skew.
+    long time =
+        Math.max(Math.max(now(), message.sent()), last.map(Receipt::time).orElse(0L));
+    Receipt receipt = new Receipt(id.stream(), time, id.sequence(), ByteBuffer.allocate(0));
+    return child
+        .committing()
+        .commit(
+            handler,
+            arguments,
+            (result, thrown) -> add(ReceiptKind.SENDER, receipt, Long.MIN_VALUE));
+  }
+
+  private void add(ReceiptKind kind, Receipt receipt, long expiry) {
+    keeper.ledger().change(ledger -> ledger.with(kind, ledger.log(kind).add(receipt, expiry)));
+  }
+
+  /** Compacts before the call takes its savepoint, so that no rollback returns to dropped pages. */
+  private ReceiptArchive archive(ReceiptKind kind) {
+    ReceiptArchive archive = archives.remove(kind); // a failure discards it
+    if (archive == null) {
+      archive = new ReceiptArchive(kind, child.ledger().rules(), new Pages(kind), log(kind));
+    }
+    archive.compact(log(kind), now());
+    archives.put(kind, archive);
+    return archive;
+  }
+
+  private ReceiptLog log(ReceiptKind kind) {
+    return keeper.ledger().get().log(kind);
+  }
+
+  private long now() {
+    return host.deliveries().clock().millis();
+  }
+
+  private String name() {
+    return child.plan().name();
+  }
+
+  private final class Pages implements ReceiptArchive.Storage {
+    private final ReceiptKind kind;
+
+    Pages(ReceiptKind kind) {
+      this.kind = kind;
+    }
+
+    @Override
+    public byte[] read(String page) {
+      try {
+        return child.plan().state().readPage(page);
+      } catch (RuntimeException unreadable) {
+        throw LedgerLog.LOG.pagesUnreadable(name(), unreadable);
+      }
+    }
+
+    @Override
+    public void write(Map<String, byte[]> pages) {
+      List<CompletableFuture<WriteOutcome>> writes = new ArrayList<>();
+      pages.forEach((page, content) ->
+          writes.add(child.plan().state().writePage(page, content).toCompletableFuture()));
+      writes.forEach(keeper.replication()::await);
+    }
+
+    @Override
+    public void commit(ReceiptLog log) {
+      keeper.replication().await(keeper.amend(ledger -> ledger.with(kind, log)));
+    }
+
+    /** A forgotten sender needs no report, because its doubtful messages are refused. */
+    @Override
+    public void evicted(int receipts) {
+      if (kind == ReceiptKind.KEY) {
+        host.deliveries().evictedKeys().add(name(), receipts);
+      }
+    }
+
+    @Override
+    public void missing(int pages) {
+      host.deliveries().missingPages().add(name(), pages);
+    }
+  }
+}

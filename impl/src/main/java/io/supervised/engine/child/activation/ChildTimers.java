@@ -1,0 +1,284 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.Scheduled;
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.activation.ScheduledWorkRunner.Work;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.TimedMethod;
+import io.supervised.engine.child.bean.TimerRules;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Refusal;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
+final class ChildTimers {
+
+  private final LiveChild child;
+  private final ChildHost host;
+  private volatile List<CronTimer> cronTimers = List.of();
+  private volatile Map<String, TimerEntry> periodic = Map.of();
+  private Set<TimerEntry> due = Set.of(); // under the lock; most children never have any
+  private @Nullable ChildEventQueue eventQueue; // likewise
+  private volatile boolean started;
+  private volatile boolean stopped;
+
+  ChildTimers(LiveChild child, ChildHost host) {
+    this.child = child;
+    this.host = host;
+  }
+
+  private ScheduledWorkRunner runner() {
+    return new ScheduledWorkRunner(child, host);
+  }
+
+  /** Starts the timers that the bean declares; called when the child has become active. */
+  void begin(List<TimedMethod> methods, List<CronMethod> crons) {
+    Map<String, TimerEntry> byName = new HashMap<>();
+    for (TimedMethod each : methods) {
+      byName.put(
+          each.method().getName(),
+          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN)
+              .scheduleAfter(each.period()));
+    }
+    periodic = Map.copyOf(byName);
+    cronTimers = crons.stream()
+        .map(each -> new CronTimer(each, child, runner(), host.threads(), host.clock()))
+        .toList();
+    cronTimers.forEach(timer -> timer.begin(host.startedAt()));
+    started = true;
+    if (stopped) {
+      end();
+    }
+  }
+
+  /** When an {@code @Every} method is due; empty while it runs or waits for its turn. */
+  Optional<Instant> nextRun(String method) {
+    return Optional.ofNullable(periodic.get(method)).flatMap(TimerEntry::dueAt);
+  }
+
+  Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
+    Duration checked = TimerRules.delay(delay);
+    Runnable given = TimerRules.task(task);
+    return new TimerEntry(
+            runner().monitored("schedule", instance -> instance.run(given)), null, Source.INSTANCE)
+        .scheduleAfter(checked);
+  }
+
+  Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
+    Duration checked = TimerRules.period(period);
+    Runnable given = TimerRules.task(task);
+    return new TimerEntry(
+            runner().monitored("scheduleEvery", instance -> instance.run(given)),
+            checked,
+            Source.INSTANCE)
+        .scheduleAfter(checked);
+  }
+
+  /** Passes an event to a method of the bean, as soon as the child is active and idle and has received all earlier events. */
+  void dispatchEvent(Method method, Object event) {
+    eventQueue().enqueue(instance -> instance.invoke(method, new Object[] {event}));
+  }
+
+  private synchronized ChildEventQueue eventQueue() {
+    if (eventQueue == null) {
+      eventQueue = new ChildEventQueue(
+          work -> new TimerEntry(work, null, Source.BEAN).scheduleAfter(Duration.ZERO));
+    }
+    return eventQueue;
+  }
+
+  void runInTurn(Runnable task) {
+    new TimerEntry(instance -> task.run(), null, Source.ENGINE).scheduleAfter(Duration.ZERO);
+  }
+
+  /** Saves the state periodically. */
+  void saveEvery(Duration period, StateKeeper keeper) {
+    new TimerEntry(
+            instance -> {
+              var unused = keeper.save();
+            },
+            period,
+            Source.ENGINE)
+        .scheduleAfter(period);
+  }
+
+  /** Cancels the tasks that the instance has scheduled, because another instance replaces it. */
+  void cancelTasks() {
+    allDue().stream().filter(timed -> timed.source == Source.INSTANCE).forEach(TimerEntry::cancel);
+  }
+
+  /** Cancels all scheduled work and starts no further run. */
+  void end() {
+    stopped = true;
+    allDue().forEach(TimerEntry::cancel);
+    cronTimers.forEach(CronTimer::end);
+  }
+
+  /** The time until each timer of the application is due; zero or less until it has run. */
+  Stream<Duration> remainingTimes() {
+    if (!started) {
+      return Stream.of(Duration.ZERO);
+    }
+    return Stream.concat(
+        allDue().stream().filter(TimerEntry::countsAsUse).map(TimerEntry::remaining),
+        cronTimers.stream().flatMap(timer -> timer.remaining().stream()));
+  }
+
+  void clockChanged() {
+    allDue().forEach(TimerEntry::clockChanged);
+    if (started) {
+      cronTimers.forEach(CronTimer::clockChanged);
+    }
+  }
+
+  private synchronized List<TimerEntry> allDue() {
+    return List.copyOf(due);
+  }
+
+  private synchronized void add(TimerEntry timed) {
+    if (due.isEmpty()) {
+      due = new HashSet<>();
+    }
+    due.add(timed);
+  }
+
+  private synchronized void remove(TimerEntry timed) {
+    if (!due.isEmpty()) {
+      due.remove(timed);
+    }
+  }
+
+  /** The origin of scheduled work. */
+  private enum Source {
+    BEAN,
+    INSTANCE,
+    ENGINE
+  }
+
+  /** One-time or periodic work. */
+  private final class TimerEntry implements Scheduled, Delivery {
+
+    private final Work work;
+    private final Source source;
+    private final @Nullable Duration period;
+    private @Nullable ScheduledFuture<?> next;
+    private long dueNanos;
+    private boolean waiting; // for its time, and not yet for its turn
+    private boolean cancelled;
+
+    TimerEntry(Work work, @Nullable Duration period, Source source) {
+      this.work = work;
+      this.period = period;
+      this.source = source;
+    }
+
+    @Override
+    public boolean countsAsUse() {
+      return source != Source.ENGINE;
+    }
+
+    private synchronized TimerEntry scheduleAfter(Duration delay) {
+      if (!cancelled) {
+        add(this); // first: end() sets its flag and then reads this set
+        long millis = Math.max(0, delay.toMillis());
+        dueNanos = host.timerClock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        waiting = true;
+        begin(millis);
+      }
+      if (stopped) {
+        cancel();
+      }
+      return this;
+    }
+
+    private void begin(long millis) {
+      try {
+        next = host.threads().schedule(this::fire, millis);
+      } catch (RejectedExecutionException ended) {
+        ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
+      }
+    }
+
+    private void fire() {
+      if (takeTurn()) {
+        child.calls().enqueue(this);
+      }
+    }
+
+    /** A simulated clock may not have advanced, and the timer then waits again. */
+    private synchronized boolean takeTurn() {
+      if (!waiting || cancelled) {
+        return false;
+      } else if (host.timerClock().isSimulated() && remaining().toNanos() > 0) {
+        clockChanged();
+        return false;
+      }
+      waiting = false;
+      return true;
+    }
+
+    private synchronized Duration remaining() {
+      return Duration.ofNanos(dueNanos - host.timerClock().nanoTime());
+    }
+
+    private synchronized void clockChanged() {
+      if (waiting && !cancelled && next != null) {
+        next.cancel(false);
+        begin(remaining().plusNanos(999_999).toMillis());
+      }
+    }
+
+    @Override
+    public synchronized void cancel() {
+      cancelled = true;
+      remove(this);
+      if (next != null) {
+        next.cancel(false);
+      }
+    }
+
+    private synchronized Optional<Instant> dueAt() {
+      return next == null || next.isDone()
+          ? Optional.empty()
+          : Optional.of(host.clock().instant().plusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
+    }
+
+    private synchronized boolean isCancelled() {
+      return cancelled || stopped;
+    }
+
+    @Override
+    public void perform(Instance instance) {
+      if (isCancelled()) {
+        return;
+      }
+      runner().execute(work, instance);
+      if (period == null) {
+        remove(this);
+      } else {
+        scheduleAfter(period);
+      }
+    }
+
+    @Override
+    public void refuse(Refusal reason) {
+      scheduleAfter(period == null ? Duration.ofMillis(Backoff.BUSY.millis()) : period);
+    }
+  }
+}

@@ -1,0 +1,274 @@
+package io.supervised.engine.child.activation;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.CallCommit;
+import io.supervised.engine.child.commit.CallMode;
+import io.supervised.engine.child.commit.CallModes;
+import io.supervised.engine.child.commit.CallReceipt;
+import io.supervised.engine.child.commit.CommitContext;
+import io.supervised.engine.child.commit.HeldEvents;
+import io.supervised.engine.child.commit.ReceiptRecorder;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.entity.Creation;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The instance as calls see it: each runs through a {@link CallCommit}, for which this class acts on the activation. Thread-safe. */
+final class CommittingInstance implements ForwardingInstance, CommitContext {
+  private final LiveChild child;
+  private final ChildHost host;
+  private final CallModes modes;
+  private final Creation creation;
+  private final HeldEvents events = new HeldEvents(this);
+  private volatile @Nullable Instance instance;
+  private volatile boolean initializing = true;
+
+  CommittingInstance(LiveChild child, ChildHost host, CallModes modes) {
+    this.child = child;
+    this.host = host;
+    this.modes = modes;
+    this.creation = Creation.of(child.plan().existsByState());
+  }
+
+  void wrap(Instance created) {
+    instance = created;
+    initializing = false;
+  }
+
+  /** Whether an instance is being created or restored. */
+  boolean isInitializing() {
+    return initializing;
+  }
+
+  @Override
+  public Instance instance() {
+    return requireNonNull(instance);
+  }
+
+  @Override
+  public boolean is(Object candidate) {
+    Instance present = instance;
+    return present != null && present.is(candidate);
+  }
+
+  @Override
+  public boolean mayRunOnThisThread() {
+    Instance present = instance;
+    return present != null && present.mayRunOnThisThread();
+  }
+
+  @Override
+  public void destroy() {
+    Instance last = instance;
+    instance = null;
+    if (last != null) {
+      last.destroy();
+    }
+  }
+
+  @Override
+  public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+      throws IllegalAccessException, InvocationTargetException {
+
+    return commit(method, arguments, null);
+  }
+
+  /** Runs a call, and commits its receipt, if it has one, together with its changes. */
+  @Nullable
+  Object commit(Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
+      throws IllegalAccessException, InvocationTargetException {
+    if (child.isTerminating()) {
+      throw LedgerLog.LOG.terminating(
+          childName(), child.ledger().current().backlog().outgoing());
+    }
+    return commitEvenIfTerminating(method, arguments, receipt);
+  }
+
+  @Nullable
+  Object commitEvenIfTerminating(
+      Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
+      throws IllegalAccessException, InvocationTargetException {
+    CallMode mode = receipt == null ? modes.of(method) : modes.of(method).withReceipt(receipt);
+    if (mode.pipelined()) {
+      host.chains().gateOutput(this::awaitOutput);
+    }
+    return new CallCommit(this, mode, receipt == null ? null : new ReceiptRecorder(receipt, method))
+        .run(() -> child.calls().limitStage(method, mode, instance().invoke(method, arguments)));
+  }
+
+  @Override
+  public void run(Runnable task) {
+    awaitOutput();
+    try {
+      new CallCommit(this, CallMode.ofTask(child.bean().type()), null).run(() -> {
+        instance().run(task);
+        return null;
+      });
+    } catch (ReflectiveOperationException impossible) {
+      throw new LinkageError("a task is not invoked by reflection", impossible);
+    }
+  }
+
+  @Override
+  public String childName() {
+    return child.plan().name();
+  }
+
+  @Override
+  public @Nullable StateKeeper keeper() {
+    return child.keeper();
+  }
+
+  @Override
+  public StateKeeper requireKeeper() {
+    return child.requireKeeper();
+  }
+
+  @Override
+  public void written(Ledger saved, WriteOutcome outcome) {
+    child.usedLedger().ifPresent(ledger -> ledger.scheduler().written(saved, outcome));
+  }
+
+  @Override
+  public void terminateIfFinished() {
+    if (child.replicatedLedger().isFinished()) {
+      terminate(); // the scheduler repeats a failure
+    }
+  }
+
+  @Override
+  public void terminate() {
+    host.listener().terminate(child).toCompletableFuture().join();
+  }
+
+  @Override
+  public Creation creation() {
+    return creation;
+  }
+
+  @Override
+  public boolean hasConcurrentWriters() {
+    return hasBackgroundWork() || modes.hasConcurrentWriters();
+  }
+
+  @Override
+  public boolean isStateless() {
+    return child.bean().state().isEmpty();
+  }
+
+  @Override
+  public boolean isStopping() {
+    return !child.end().isStartingOrActive();
+  }
+
+  @Override
+  public boolean hasFailed() {
+    return child.end().hasFailed();
+  }
+
+  @Override
+  public HeldEvents events() {
+    return events;
+  }
+
+  @Override
+  public void runInTurn(Runnable task) {
+    child.timers().runInTurn(task);
+  }
+
+  @Override
+  public boolean hasBackgroundWork() {
+    return host.workLoop(child.bean()).isPresent() || child.calls().hasStagesOutsideTurn();
+  }
+
+  @Override
+  public boolean isInstanceShared() {
+    return hasBackgroundWork()
+        || !child.resources().isEmpty()
+        || !modes.methods(CallMode::concurrent).isEmpty();
+  }
+
+  /** An exception that only passes through from another child must not take this one down. */
+  @Override
+  public boolean isCrash(Throwable thrown) {
+    return child.bean().policy().isCrash(thrown) && !host.chains().isPropagating(thrown);
+  }
+
+  @Override
+  public void crash(Throwable thrown) {
+    child.end().crashByCall(thrown);
+  }
+
+  @Override
+  public void failState(Throwable cause) {
+    child
+        .end()
+        .crashByCall(
+            cause,
+            child.plan().stopTimeout(),
+            printable -> ChildLog.LOG.stateNotSavedAfterCall(
+                childName(), child.node(), child.token(), printable));
+  }
+
+  @Override
+  public RuntimeException outcomeUnknown(String why) {
+    RuntimeException unknown = ChildLog.LOG.notReplicated(childName(), child.node(), why);
+    host.deliveries().markUnconfirmed(unknown);
+    return unknown;
+  }
+
+  @Override
+  public void reload() {
+    child.end().endForReload();
+  }
+
+  @Override
+  public void replaceInstance(Initializer initializer) throws Exception {
+    child.timers().cancelTasks();
+    destroy();
+    initializing = true;
+    try {
+      instance = child.bean().factory().create(child);
+      initializer.restore(instance());
+    } finally {
+      initializing = false;
+    }
+  }
+
+  @Override
+  public Executor extendTurn() {
+    return child.calls().extendTurn();
+  }
+
+  @Override
+  public void complete(Runnable completion, boolean concurrent) {
+    child.calls().complete(completion, concurrent);
+  }
+
+  @Override
+  public boolean mayHoldReply() {
+    return child.calls().mayHoldReply();
+  }
+
+  @Override
+  public Executor replyExecutor(boolean keepTurn, boolean plain) {
+    return child.calls().replyExecutor(keepTurn, plain);
+  }
+
+  @Override
+  public void awaitOutput() {
+    StateKeeper keeper = child.keeper();
+    if (keeper != null && keeper.rules().replicatesEachCall() && modes.isPipelined()) {
+      keeper.replication().awaitEarlierWrites();
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.Cron.Missed;
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.child.timer.TickTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a method of an activation on its cron schedule, after the tick is replicated to all members. Thread-safe. */
+final class CronTimer implements Delivery {
+
+  /** The wall clock may be adjusted, or the machine suspended, during the wait for a tick. */
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
+  private final CronMethod method;
+  private final LiveChild child;
+  private final ScheduledWorkRunner runner;
+  private final ChildThreads threads;
+  private final Clock clock;
+  private Instant lastTick = Instant.MIN;
+  private @Nullable ScheduledFuture<?> next;
+  private boolean stopped;
+
+  CronTimer(
+      CronMethod method,
+      LiveChild child,
+      ScheduledWorkRunner runner,
+      ChildThreads threads,
+      Clock clock) {
+    this.method = method;
+    this.child = child;
+    this.runner = runner;
+    this.threads = threads;
+    this.clock = clock;
+  }
+
+  /** Starts waiting for ticks. A missed tick is due immediately if the method catches up on missed ticks. */
+  synchronized void begin(Instant deployed) {
+    Instant now = clock.instant();
+    lastTick = firstMissable(now, deployed);
+    runOrRetry(this::waitForNext);
+  }
+
+  private Instant firstMissable(Instant now, Instant deployed) {
+    Instant last = method.lastTick(child.plan().ticks(), deployed).orElse(null);
+    if (last == null) {
+      var unused = child.recordTick(method.tickKey(), now); // from here on ticks can be missed
+      return now;
+    }
+    return method.missed() == Missed.RUN_ONCE || last.isAfter(now) ? last : now;
+  }
+
+  synchronized void end() {
+    stopped = true;
+    if (next != null) {
+      next.cancel(false);
+    }
+  }
+
+  /** The time until the next tick; zero or less until that has begun. */
+  synchronized Optional<Duration> remaining() {
+    return stopped
+        ? Optional.empty()
+        : method.schedule().next(lastTick).map(tick -> Duration.between(clock.instant(), tick));
+  }
+
+  synchronized void clockChanged() {
+    scheduleAfter(Duration.ZERO);
+  }
+
+  /**
+   * The time up to which ticks have run. It is reset if a clock, here or on another node, was far ahead, so that ticks are not blocked for
+   * long.
+   */
+  private synchronized Instant lastTick() {
+    Instant now = clock.instant();
+    if (!TickTime.isPlausible(lastTick, now)) {
+      ChildLog.LOG.clockWasAhead(method.name(), child.plan().name(), lastTick, now);
+      var unused = child.recordTick(method.tickKey(), now);
+      lastTick = now;
+    }
+    return lastTick;
+  }
+
+  private synchronized void waitForNext() {
+    method.schedule().next(lastTick()).ifPresent(time -> {
+      Duration wait = Duration.between(clock.instant(), time);
+      scheduleAfter(wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT);
+    });
+  }
+
+  private synchronized void scheduleAfter(Duration wait) {
+    if (!stopped) {
+      if (next != null) {
+        next.cancel(false); // a step of the clock must not begin a second series of waits
+      }
+      try {
+        next = threads.schedule(this::checkDue, Math.max(0, wait.toMillis()));
+      } catch (RejectedExecutionException ended) {
+        ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
+      }
+    }
+  }
+
+  private void checkDue() {
+    runOrRetry(() -> {
+      if (isDue()) {
+        child.calls().enqueue(this);
+      } else {
+        waitForNext();
+      }
+    });
+  }
+
+  /** Logs a failure and retries later: the cron schedule is third-party code, and its failure must not stop the ticks. */
+  private void runOrRetry(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException | Error failed) {
+      runner.logFailure(failed);
+      scheduleAfter(Duration.ofMillis(Backoff.PERSISTENT.millis()));
+    }
+  }
+
+  private synchronized boolean isDue() {
+    Optional<Instant> tick = method.schedule().next(lastTick());
+    return !stopped && tick.isPresent() && !tick.get().isAfter(clock.instant());
+  }
+
+  @Override
+  public void perform(Instance instance) {
+    runOrRetry(() -> performIfDue(instance));
+  }
+
+  private void performIfDue(Instance instance) {
+    if (!isDue()) {
+      waitForNext();
+      return;
+    }
+    Instant now = clock.instant();
+    if (!child.recordTickAndWait(method.tickKey(), now)) {
+      scheduleAfter(Duration.ofMillis(Backoff.FAILURE.millis())); // it is about to stop
+      return;
+    }
+    setLastTick(now);
+    runner.execute(runner.job(method.method()), instance);
+    waitForNext();
+  }
+
+  private synchronized void setLastTick(Instant time) {
+    lastTick = time;
+  }
+
+  @Override
+  public void refuse(Refusal reason) {
+    scheduleAfter(Duration.ofMillis(Backoff.FAILURE.millis()));
+  }
+}

@@ -1,0 +1,137 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.NoSuchChildException;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.ledger.Attempts;
+import io.supervised.engine.child.ledger.Attempts.Status;
+import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Receivers;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides and logs whether a failed delivery of one activation is retried, parked or undeliverable. Thread-safe. */
+final class DeliveryFailures {
+
+  private static final int MAX_CAUSES = 10_000;
+
+  private final LiveChild child;
+  private final ChildHost host;
+
+  /** Until then, an attempt that the previous activation left in flight may still reach its receiver. */
+  private final long unsettledUntil;
+
+  /** The failures to pass to the {@code @Undeliverable} methods, by label. The ledger has only their text. */
+  private final Map<String, Throwable> causes = new LinkedHashMap<>();
+
+  private volatile boolean stalledTermination;
+
+  DeliveryFailures(LiveChild child, ChildHost host, boolean inheritsAttempts) {
+    this.child = child;
+    this.host = host;
+    this.unsettledUntil =
+        inheritsAttempts ? now() + host.deliveries().transport().deadline().toMillis() : 0;
+  }
+
+  /** The progress of a message after an attempt that began at the given time; empty if the message was applied nevertheless. */
+  Optional<Attempts> ofAttempt(PendingMessage message, Throwable cause, long begun) {
+    if (message.isEvent()) { // it may be repeated, so a doubt does not matter
+      return Optional.of(of(message, cause));
+    } else if (child.isTerminating() && DeliveryRules.maySignalDeadlock(cause)) {
+      stalledTermination = true;
+    }
+    Attempts before = message.attempts();
+    if (cause instanceof OutcomeUnknownException) {
+      before = before.with(Status.IN_DOUBT);
+    } else if (before.status() == Status.IN_DOUBT) {
+      if (cause instanceof NoSuchChildException && host.deliveries().wasAppliedBeforeEnd(message)) {
+        return Optional.empty();
+      } else if (DeliveryRules.isRejection(cause) && begun >= unsettledUntil) {
+        before = before.with(Status.NOT_APPLIED);
+      } else if (DeliveryRules.isRejection(cause) && hasHandler(message)) {
+        Attempts next = rules().afterFailure(before, Thrown.text(cause), false, now());
+        return Optional.of(next.at(Math.max(next.next(), unsettledUntil)));
+      }
+    }
+    return Optional.of(of(message.with(before), cause));
+  }
+
+  /** Whether a message of the terminating child has failed in a way that a deadlock would cause. */
+  boolean hasStalledTermination() {
+    return stalledTermination;
+  }
+
+  /** The progress of any delivery after a failure. */
+  Attempts of(PendingMessage message, Throwable cause) {
+    Attempts next = rules()
+        .afterFailure(
+            message.attempts(), Thrown.text(cause), !DeliveryRules.isTransient(cause), now());
+    String name = child.plan().name();
+    if (next.isParked() && next.status() == Status.NOT_APPLIED && hasHandler(message)) {
+      LedgerLog.LOG.undeliverable(
+          message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
+      return undeliverable(message, cause);
+    } else if (next.isParked()) {
+      if (!message.attempts().isParked()) {
+        LedgerLog.LOG.parked(
+            message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
+      }
+    } else if (next.failures() >= rules().maxAttempts()) {
+      host.deliveries().delayed().add(name, 1);
+    } else if (next.failures() == 1) {
+      host.failures()
+          .report(
+              child.bean().name(),
+              cause,
+              printable ->
+                  LedgerLog.LOG.deliveryFailed(message.label(), message.type(), name, printable));
+    }
+    return next;
+  }
+
+  /** Whether an {@code @Undeliverable} method can take the message. */
+  boolean hasHandler(PendingMessage message) {
+    Receivers handlers = host.deliveries().undeliverableMethods(child.bean().type());
+    if (handlers.methods().isEmpty() || message.isEvent()) {
+      return false;
+    }
+    try {
+      var unused = child.ledger().values().readMessage(message.payload(), handlers);
+      return true;
+    } catch (RuntimeException | LinkageError unfit) {
+      LedgerLog.LOG.debugf(unfit, "no @Undeliverable method takes a %s", message.type());
+      return false;
+    }
+  }
+
+  /** The progress of a message that is passed to its {@code @Undeliverable} method. */
+  synchronized Attempts undeliverable(PendingMessage message, Throwable cause) {
+    causes.put(message.label(), cause);
+    if (causes.size() > MAX_CAUSES) { // a rollback or an operator has removed their messages
+      causes.remove(causes.keySet().iterator().next());
+    }
+    return new Attempts(0, now(), Thrown.text(cause), Status.UNDELIVERABLE);
+  }
+
+  synchronized Throwable causeOf(PendingMessage undeliverable) {
+    Throwable cause = causes.get(undeliverable.label());
+    return cause != null
+        ? cause
+        : LedgerLog.LOG.recordedFailure(undeliverable.attempts().lastFailure());
+  }
+
+  synchronized void handled(PendingMessage undeliverable) {
+    causes.remove(undeliverable.label());
+  }
+
+  private DeliveryRules rules() {
+    return child.ledger().rules();
+  }
+
+  private long now() {
+    return host.deliveries().clock().millis();
+  }
+}

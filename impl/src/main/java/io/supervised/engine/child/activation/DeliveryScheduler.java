@@ -1,0 +1,249 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.commit.CheckpointReplication;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.Attempts;
+import io.supervised.engine.child.ledger.Backlog;
+import io.supervised.engine.child.ledger.BacklogPage;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the deliveries of one activation once they are replicated and due, and commits ledger changes that no call commits. Thread-safe. */
+final class DeliveryScheduler {
+
+  /** Bounds the effect of a step of the wall clock. */
+  private static final long MAX_WAIT_MILLIS = 60_000;
+
+  private final LiveChild child;
+  private final ChildHost host;
+  private final StateKeeper keeper;
+  private final OutboxRelay relay;
+  private final AtomicBoolean pollRequested = new AtomicBoolean();
+  private final AtomicBoolean unsaved = new AtomicBoolean();
+  private final AtomicBoolean saveQueued = new AtomicBoolean();
+  private final AtomicBoolean reminderQueued = new AtomicBoolean();
+  private volatile Ledger replicated = Ledger.EMPTY;
+
+  /** The messages that the previous activation may have sent. Nothing is sent until these are marked as in doubt. */
+  private volatile List<PendingMessage> inherited;
+
+  private long timerDue = PendingWork.NEVER;
+  private @Nullable ScheduledFuture<?> timer;
+  private boolean ended;
+
+  DeliveryScheduler(
+      LiveChild child, ChildHost host, StateKeeper keeper, List<PendingMessage> inherited) {
+    this.inherited = inherited;
+    this.child = child;
+    this.host = host;
+    this.keeper = keeper;
+    this.relay = new OutboxRelay(child, host.deliveries(), this::pollSoon);
+  }
+
+  /** Commits the ledger between two calls. */
+  void saveSoon() {
+    unsaved.set(true);
+    pollSoon();
+  }
+
+  /** Called in the order of the writes. Does not block. */
+  void written(Ledger ledger, WriteOutcome outcome) {
+    if (!outcome.isSafe()) {
+      later(this::saveSoon);
+      return;
+    }
+    replicated = ledger;
+    if (ledger.backlog().size() > 0 || ledger.terminating() || ledger.backlog().page() != null) {
+      pollSoon(); // a child with receipts alone needs no polling
+    }
+  }
+
+  Ledger replicated() {
+    return replicated;
+  }
+
+  synchronized void clockChanged() {
+    cancelTimer();
+    pollSoon();
+  }
+
+  private void pollSoon() {
+    if (pollRequested.compareAndSet(false, true)) {
+      host.threads().callbacks().execute(this::poll);
+    }
+  }
+
+  private void poll() {
+    pollRequested.set(false);
+    long now = host.deliveries().clock().millis();
+    Ledger ledger = replicated;
+    long nextLocal = timeOf(ledger.nextLocal());
+    long nextRetry = timeOf(ledger.backlog().heads(Attempts.RELEASED + 1).findFirst());
+    boolean remind = nextLocal <= now;
+    boolean retry = nextRetry <= now;
+    synchronized (this) {
+      if (ended || !child.isRunning()) {
+        return;
+      }
+      setTimer(
+          Math.min(retry ? PendingWork.NEVER : nextRetry, remind ? PendingWork.NEVER : nextLocal),
+          now);
+    }
+    if (ledger.terminating()) {
+      child.end().stopLoop();
+    }
+    if (inherited.isEmpty()) {
+      relay.sendReleased(ledger.backlog());
+    }
+    if ((retry || unsaved.get() || relay.hasResults() || ledger.isFinished() || needsPaging(ledger))
+        && saveQueued.compareAndSet(false, true)) {
+      var unused = MailboxTask.submitSave(child, false, this::save)
+          .thenAccept(done -> release(saveQueued, done));
+    }
+    if (remind && reminderQueued.compareAndSet(false, true)) {
+      child.calls().enqueue(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
+    }
+  }
+
+  private static long timeOf(Optional<PendingMessage> entry) {
+    return entry.map(PendingMessage::nextAttempt).orElse(PendingWork.NEVER);
+  }
+
+  /** Allows the next task of a kind: at once if the last one has made progress, and otherwise after a pause. */
+  private void release(AtomicBoolean queued, boolean progress) {
+    if (progress) {
+      queued.set(false);
+      pollSoon();
+    } else {
+      later(() -> release(queued, true));
+    }
+  }
+
+  /** Runs in the child's turn. */
+  private CompletionStage<Boolean> save() {
+    // A pending stage commits its own changes when it completes, and may be halfway through them.
+    boolean wait =
+        child.calls().hasStagesOutsideTurn() && host.workLoop(child.bean()).isEmpty();
+    if (!wait && unsaved.getAndSet(false) && keeper.savepoint() == null) {
+      unsaved.set(true);
+    }
+    boolean saved = !unsaved.get();
+    List<PendingMessage> inDoubt = inherited;
+    CompletableFuture<WriteOutcome> write = relay.record(
+        host.deliveries().clock().millis(),
+        results -> keeper.amend(ledger -> ledger
+            .with(backlog -> backlog.updateAll(inDoubt.stream(), PendingMessage::inDoubt))
+            .with(results)));
+    inherited = List.of();
+    if (needsPaging(keeper.ledger().get()) && !repage()) {
+      return CompletableFuture.completedStage(false);
+    }
+    return write.thenCompose(outcome -> outcome.isSafe() && replicated.isFinished()
+        ? host.listener().terminate(child)
+        : CompletableFuture.completedStage(saved && outcome.isSafe()));
+  }
+
+  /** A state row must hold the whole ledger, because it commits without the data grid. */
+  private boolean needsPaging(Ledger ledger) {
+    return BacklogPage.isOutdatedFor(ledger.backlog())
+        && (ledger.backlog().page() != null || !child.bean().hasTransactionalState());
+  }
+
+  /** Gives the backlog a new page, or returns it to the record. Blocks; false if a write has failed. */
+  private boolean repage() {
+    CheckpointReplication writes = keeper.replication();
+    StateWriter pages = child.plan().state();
+    try {
+      writes.writeAndAwait(); // no member may still need the page in the other slot
+      Backlog saved = keeper.ledger().read(keeper.checkpoint()).backlog();
+      BacklogPage page = BacklogPage.isNeededFor(saved) && !child.bean().hasTransactionalState()
+          ? BacklogPage.of(saved)
+          : null;
+      if (page != null) {
+        writes.await(pages.writePage(page.slot(), page.bytes()).toCompletableFuture());
+      }
+      writes.await(keeper.amend(ledger -> ledger.with(backlog -> backlog.basedOn(page))));
+      if (page == null && saved.page() != null) {
+        BacklogPage.SLOTS.forEach(slot -> pages.writePage(slot, new byte[0]));
+      }
+      return page != null || saved.page() != null;
+    } catch (OutcomeUnknownException unconfirmed) {
+      LedgerLog.LOG.debugf(
+          unconfirmed, "child '%s' writes its page later", child.plan().name());
+      return false;
+    }
+  }
+
+  private void setTimer(long due, long now) {
+    if (due < timerDue) {
+      cancelTimer();
+      timerDue = due;
+      timer = schedule(this::clockChanged, Math.min(due - now, MAX_WAIT_MILLIS));
+    }
+  }
+
+  private void cancelTimer() {
+    timerDue = PendingWork.NEVER;
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+
+  private void later(Runnable task) {
+    var unused = schedule(task, Backoff.FAILURE.millis());
+  }
+
+  private @Nullable ScheduledFuture<?> schedule(Runnable task, long millis) {
+    try {
+      return host.threads().schedule(task, millis);
+    } catch (RejectedExecutionException nodeStopped) {
+      return null;
+    }
+  }
+
+  /** Gives up the entries of a child that another caller has terminated, after a last attempt for the messages. */
+  void drain(Backlog removed) {
+    relay.drain(removed);
+    if (removed.size() > removed.outgoing()) {
+      LedgerLog.LOG.remindersDeleted(child.plan().name());
+    }
+  }
+
+  /** The next activation continues from the record. A terminated child has none, so its outbox is drained from memory. */
+  synchronized void end() {
+    ended = true;
+    cancelTimer();
+    Backlog last = keeper.ledger().read(keeper.checkpoint()).backlog();
+    boolean losesReminders = Ledger.losesReminders(keeper.checkpoint());
+    if (last.outgoing() > 0 || losesReminders) {
+      var unused = child
+          .plan()
+          .state()
+          .isTerminated()
+          .thenAcceptAsync(
+              terminated -> {
+                if (terminated) {
+                  relay.drain(last);
+                }
+                if (terminated && losesReminders) {
+                  LedgerLog.LOG.remindersDeleted(child.plan().name());
+                }
+              },
+              host.threads().callbacks());
+    }
+  }
+}

@@ -1,0 +1,272 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.entity.Creation;
+import io.supervised.engine.child.entity.Presence;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Decides for one activation whether its entity exists, has expired, or must make way for its successor. Thread-safe. */
+public final class EntityLife {
+
+  /** How long an entity that has not been created waits for the call that has started it. */
+  private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration MAX_WAIT_FOR_END = Duration.ofSeconds(1);
+  private static final long RECORD_TIMEOUT_MILLIS = 1_000;
+
+  private final LiveChild child;
+
+  /** The time up to which the entry covers uses, in epoch milliseconds. */
+  private volatile long recordedUntil;
+
+  /** When the termination was first seen, by {@link System#nanoTime}. */
+  private volatile OptionalLong endingSince = OptionalLong.empty();
+
+  private volatile boolean used;
+  private volatile boolean refusesEvents;
+  private @Nullable CompletableFuture<OptionalLong> recording;
+
+  EntityLife(LiveChild child) {
+    this.child = child;
+    this.recordedUntil = hasInheritedIdleTime() ? child.plan().usedUntil() : 0;
+  }
+
+  private boolean hasInheritedIdleTime() {
+    return child.plan().usedUntil() != Long.MAX_VALUE;
+  }
+
+  private Creation creation() {
+    return child.committing().creation();
+  }
+
+  private long now() {
+    return child.host().deliveries().clock().millis();
+  }
+
+  /** Never blocks. */
+  public Presence presence() {
+    StateKeeper keeper = child.keeper();
+    if (creation().isPending()) {
+      return Presence.UNCREATED;
+    } else if (keeper != null
+        && dependsOnRecord()
+        && !(keeper.isLoaded() && creation().isReplicated())) {
+      return Presence.UNKNOWN;
+    } else if (isOverdue()) {
+      return Presence.OVERDUE;
+    }
+    if (isStalled() && child.isTerminating()) {
+      return Presence.ENDED;
+    }
+    // A deletion that waits for durable events is acknowledged, so it counts before this activation
+    // has written it again.
+    boolean deleted = keeper != null && hasEvents() && Ledger.isTerminating(keeper.checkpoint());
+    return isAboutToEnd() || deleted ? Presence.ENDING : Presence.PRESENT;
+  }
+
+  /** Such an entity answers no call, so a lookup had better wait for its end. The wait is short, because a receiver may be the one that asks. */
+  private boolean isAboutToEnd() {
+    if (!child.replicatedLedger().terminating()) {
+      return false;
+    } else if (endingSince.isEmpty()) {
+      endingSince = OptionalLong.of(System.nanoTime());
+    }
+    return System.nanoTime() - endingSince.getAsLong() < MAX_WAIT_FOR_END.toNanos();
+  }
+
+  /** Whether the entry alone does not tell that the entity exists. */
+  boolean dependsOnRecord() {
+    return !creation().isReplicated()
+        || isPastExpiry()
+        || (!child.host().deliveries().observers().all().isEmpty()
+            && child.bean().entity().isPresent());
+  }
+
+  /** Whether the activation must end with a termination instead of a passivation. */
+  public boolean hasNothingToRetain() {
+    return creation().isPending() || isOverdue();
+  }
+
+  /** The time until an activation that has been idle for this long must end, whatever its idle timeout; empty if there is no such time. */
+  Optional<Duration> untilEnd(long idleNanos) {
+    return creation().isPending()
+        ? Optional.of(CREATION_TIMEOUT.minusNanos(idleNanos))
+        : untilExpiry().filter(any -> hasNoWork());
+  }
+
+  // ---- expiry
+
+  /** Only earlier activations can have been idle for that long, because an idle one is passivated first. */
+  private Optional<Duration> untilExpiry() {
+    return used || !hasInheritedIdleTime()
+        ? Optional.empty()
+        : child
+            .bean()
+            .expiry()
+            .map(expiry -> expiry.minusMillis(now() - child.plan().usedUntil()));
+  }
+
+  private boolean isPastExpiry() {
+    return untilExpiry().filter(left -> left.toMillis() <= 0).isPresent();
+  }
+
+  /** As for a passivated entity, a pending delivery or a missed cron tick comes before the expiry. */
+  private boolean hasNoWork() {
+    return NodeDeliveries.ledgerOf(child).work().isNone()
+        && child.bean().crons().isEmpty()
+        && child.resources().isEmpty();
+  }
+
+  private boolean isOverdue() {
+    return isPastExpiry() && hasNoWork();
+  }
+
+  /**
+   * Makes sure that the next holder does not take an entity that is about to be used for idle. Blocks for one write if the entry does not cover the
+   * present time. Returns false if that write is not confirmed, or the entity has expired.
+   */
+  boolean recordUse() {
+    if (child.bean().expiry().isPresent() && now() > recordedUntil && !extendRecord()) {
+      return false;
+    }
+    if (!used) { // avoids a contended write in every call
+      used = true;
+    }
+    return true;
+  }
+
+  private boolean extendRecord() {
+    CompletableFuture<OptionalLong> until = requestRecord();
+    if (child.host().isStoreRefusing() && !isOverdue()) {
+      return true; // reads continue while the store fails, and the write follows when it returns
+    }
+    try {
+      OptionalLong confirmed = until.get(RECORD_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      confirmed.ifPresent(time -> recordedUntil = time);
+      return confirmed.isPresent();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException unconfirmed) {
+      ChildLog.LOG.debugf(
+          unconfirmed, "the use of '%s' is not recorded yet", child.plan().name());
+      return false;
+    }
+  }
+
+  /** The calls that arrive during a write share it. */
+  private synchronized CompletableFuture<OptionalLong> requestRecord() {
+    if (recording == null || recording.isDone()) {
+      recording = child.host().listener().use(child).toCompletableFuture();
+    }
+    return recording;
+  }
+
+  // ---- durable events, which a termination must not delete
+
+  public boolean hasEvents() {
+    return NodeDeliveries.ledgerOf(child).hasEvents();
+  }
+
+  /** Returns true if the child has no undelivered event. It then accepts no further one, so that the caller can terminate it at once. */
+  public boolean closeForEvents() {
+    StateKeeper keeper;
+    synchronized (child.committing()) {
+      keeper = child.keeper();
+      if (keeper == null) {
+        refusesEvents = true;
+        return true;
+      }
+    }
+    synchronized (keeper.ledger()) {
+      refusesEvents = !hasEvents();
+      return refusesEvents;
+    }
+  }
+
+  /** Called under the lock of the ledger. */
+  void checkAcceptsEvents() {
+    if (refusesEvents) {
+      throw child.committing().outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+    }
+  }
+
+  /**
+   * Makes the child terminate itself, which it does once it has delivered its events. Completes with false if it has to be asked again.
+   *
+   * @param awaited whether a call of the child waits for the result, so that the termination must commit with that call
+   */
+  public CompletionStage<Boolean> terminateAfterEvents(boolean awaited) {
+    return awaited
+        ? CompletableFuture.supplyAsync(
+            child::terminateWithPendingCall, child.host().threads().callbacks())
+        : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents());
+  }
+
+  // ---- succession
+
+  /**
+   * Whether a receiver of the last messages of an entity has not answered, possibly because it waits for that entity, or its last durable events
+   * are overdue.
+   */
+  boolean isStalled() {
+    Ledger replicated = child.replicatedLedger();
+    if (replicated.terminating() && replicated.hasEvents() && !isAboutToEnd()) {
+      return true;
+    }
+    return child.bean().entity().isPresent()
+        && child
+            .usedLedger()
+            .filter(ledger -> ledger.failures().hasStalledTermination())
+            .isPresent();
+  }
+
+  /**
+   * Replaces an entity that has deleted itself with the one that a call would create, if that call must not wait for the outbox. Entities that
+   * send their last messages to each other would otherwise wait for ever. The successor has an empty state and continues the deliveries; the call
+   * reaches it when it is sent again. Called in the child's turn, unless the call is concurrent.
+   *
+   * @return whether the call is to be sent again
+   */
+  boolean makeWayFor(Delivery call) {
+    boolean cancellable = !child
+        .host()
+        .deliveries()
+        .undeliverableMethods(child.bean().type())
+        .methods()
+        .isEmpty();
+    boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;
+    if (child.bean().entity().isEmpty()
+        || call.isConcurrent()
+        || !(isStalled() || (isMessage && !cancellable))) {
+      return false;
+    } else if (!call.mayCreate()) {
+      return call.isDirect();
+    }
+    StateKeeper keeper = child.requireKeeper();
+    Snapshot last = keeper.checkpoint();
+    Ledger ledger = keeper.ledger().read(last);
+    if (ledger.terminating()
+        && !ledger.isFinished()
+        && child.host().runPermit().isValid()
+        && !child.host().isStoreRefusing()) {
+      var unused = new StateOperations(child, keeper)
+          .replace(last, ledger.ofSuccessor().replaceIn(last.emptied()));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,85 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.CallChains;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and destroys the instance of an activation, within the call chain and log context of its child. */
+record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
+
+  /** Creates and restores an instance; throws whatever its code throws. */
+  Instance create(@Nullable StateKeeper keeper) throws Exception {
+    return runInChildContext(() -> {
+      Instance created = child.plan().bean().factory().create(child);
+      if (keeper != null) {
+        restore(created, keeper);
+      }
+      return created;
+    });
+  }
+
+  private void restore(Instance created, StateKeeper keeper) throws Exception {
+    try {
+      keeper.open(created);
+    } catch (Exception | Error failed) {
+      try {
+        created.destroy();
+      } catch (RuntimeException | Error alsoFailed) {
+        failed.addSuppressed(alsoFailed);
+      }
+      throw failed;
+    }
+  }
+
+  /** Runs a task that may call code of the instance. */
+  void run(Runnable task) {
+    runInChildContext(() -> {
+      task.run();
+      return task;
+    });
+  }
+
+  /** Saves the state, if there is a keeper, and destroys the instance. */
+  void saveAndDestroy(Instance ending, @Nullable StateKeeper keeper) throws Exception {
+    runInChildContext(() -> {
+      boolean saved = keeper == null || saveLast(keeper);
+      child.closeRecord();
+      ending.destroy();
+      if (saved && !child.end().hasFailed()) {
+        child.heldEvents().commitLast();
+      }
+      return ending;
+    });
+  }
+
+  private boolean saveLast(StateKeeper keeper) {
+    try {
+      boolean trusted = !keeper.isFrozen();
+      keeper.saveLast();
+      return trusted;
+    } catch (Exception | Error failed) {
+      ChildLog.LOG.stateNotSaved(
+          child.plan().name(), child.node(), child.token(), Thrown.printable(failed));
+      return false;
+    }
+  }
+
+  private interface Work<T, X extends Exception> {
+    T call() throws X;
+  }
+
+  private <T, X extends Exception> T runInChildContext(Work<T, X> work) throws X {
+    CallChains.Link before = chains.enter(List.of(), child.plan().name());
+    LogContext logged = log.enter();
+    try {
+      return work.call();
+    } finally {
+      LogContext.leave(logged);
+      chains.leave(before);
+    }
+  }
+}

@@ -1,0 +1,496 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.Caller;
+import io.supervised.Child;
+import io.supervised.ChildContext;
+import io.supervised.ClusterNode;
+import io.supervised.Durability;
+import io.supervised.Reminder;
+import io.supervised.Scheduled;
+import io.supervised.Token;
+import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.RebalanceRule;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.CallTransactions;
+import io.supervised.engine.child.commit.HeldEvents;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.watch.StateVersion;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One activation of a child, from its {@link ActivationStart} to its {@link ActivationEnd}. Thread-safe.
+ */
+public final class LiveChild implements ChildContext, Movable {
+
+  private final ChildHost host;
+  private final ChildPlan plan;
+  private final ClusterNode node;
+  private final Token token;
+  private final LogContext log;
+  private final ChildCalls calls;
+  private final ChildTimers timers;
+
+  private final CommittingInstance committing;
+  private final ActivationEnd end;
+  private final EntityLife life;
+
+  private final ActivationResources resources = new ActivationResources();
+  private final long createdNanos = System.nanoTime();
+  private volatile List<Object> arguments = List.of();
+  private volatile @Nullable Instance instance;
+  private volatile @Nullable StateKeeper keeper;
+  private volatile @Nullable ChildLedger ledger;
+  private volatile boolean lastSnapshotTaken;
+
+  LiveChild(ChildPlan plan, ClusterNode node, Token token, ChildHost host) {
+    this.host = host;
+    this.plan = plan;
+    this.node = node;
+    this.token = token;
+    this.log = new LogContext(plan.name(), token, node);
+    this.calls = new ChildCalls(this, host, log);
+    this.timers = new ChildTimers(this, host);
+    this.committing = new CommittingInstance(this, host, host.modes(plan.bean().type()));
+    this.keeper = plan.bean()
+        .state()
+        .map(rules -> new StateKeeper(committing, rules, host.stateCodec(), plan.state()))
+        .orElse(null);
+    this.end = new ActivationEnd(this, host, timers, calls);
+    this.life = new EntityLife(this);
+  }
+
+  @Override
+  public String name() {
+    return plan.localName();
+  }
+
+  @Override
+  public String id() {
+    return bean().entity().map(type -> type.idOf(name())).orElseGet(this::name);
+  }
+
+  @Override
+  public String supervisor() {
+    return plan.supervisor();
+  }
+
+  @Override
+  public int index() {
+    return plan.index();
+  }
+
+  @Override
+  public List<Object> arguments() {
+    return arguments;
+  }
+
+  @Override
+  public ClusterNode node() {
+    return node;
+  }
+
+  @Override
+  public Token token() {
+    return token;
+  }
+
+  @Override
+  public Optional<Caller> caller() {
+    return host.chains().caller(plan.name(), node);
+  }
+
+  @Override
+  public boolean isActive() {
+    return end.isStartingOrActive()
+        && host.runPermit().isValid()
+        && !replicatedLedger().terminating();
+  }
+
+  @Override
+  public Scheduled schedule(Duration delay, Runnable task) {
+    return timers.schedule(delay, task);
+  }
+
+  @Override
+  public Scheduled scheduleEvery(Duration period, Runnable task) {
+    return timers.scheduleEvery(period, task);
+  }
+
+  @Override
+  public Instant now() {
+    return host.deliveries().clock().instant();
+  }
+
+  @Override
+  public void remind(String name, Duration delay, Object message) {
+    ledger().remindAfter(name, delay, false, message);
+  }
+
+  @Override
+  public void remind(String name, Instant due, Object message) {
+    ledger().remindAt(name, due, message);
+  }
+
+  @Override
+  public void remindEvery(String name, Duration period, Object message) {
+    ledger().remindAfter(name, period, true, message);
+  }
+
+  @Override
+  public void remindEvery(String name, Instant first, Duration period, Object message) {
+    ledger().remindFrom(name, first, period, message);
+  }
+
+  @Override
+  public void remindByCron(String name, String expression, ZoneId zone, Object message) {
+    ledger().remindByCron(name, expression, zone, message);
+  }
+
+  @Override
+  public boolean cancelReminder(String name) {
+    return ledger().cancelReminder(name);
+  }
+
+  @Override
+  public List<Reminder> reminders() {
+    return ledger().current().reminders();
+  }
+
+  @Override
+  public void sendReliably(Child<?> receiver, Object message) {
+    ledger().send(receiver, message);
+  }
+
+  /** Makes a durable event part of the child's next commit; the tags select its observers. */
+  public void fireDurably(Object event, Set<String> tags) {
+    ledger().fire(event, tags);
+  }
+
+  /**
+   * Makes the child's own termination part of its next commit. Called by its code.
+   *
+   * @return false if it is to be terminated at once instead, as by another caller
+   */
+  public boolean terminateWithCommit() {
+    return (CallTransactions.isInCallOf(committing)
+            || NodeDeliveries.ledgerOf(this).backlog().outgoing() > 0)
+        && ledger().terminate();
+  }
+
+  /** Whether a call or its stage is in progress that does not wait for this thread, which may however be the one to complete it. */
+  public boolean hasCallOnOtherThread() {
+    return calls.isBusyFor(0) && !host.chains().current().contains(plan.name());
+  }
+
+  /** As {@link #terminateWithCommit}, for code that {@linkplain #hasCallOnOtherThread continues a call} on another thread. */
+  public boolean terminateWithPendingCall() {
+    return ledger().terminate();
+  }
+
+  /** Runs code for which the child waits, so that no operation in it waits for the child. */
+  public <T extends @Nullable Object> T runAwaited(Callable<T> code) throws Exception {
+    CallChains.Link before = host.chains().enter(host.chains().current(), plan.name());
+    try {
+      return code.call();
+    } finally {
+      host.chains().leave(before);
+    }
+  }
+
+  /** Whether it has terminated itself, and waits for its commit or its outbox. */
+  boolean isTerminating() {
+    return NodeDeliveries.ledgerOf(this).terminating();
+  }
+
+  Ledger replicatedLedger() {
+    ChildLedger used = ledger;
+    return used == null ? Ledger.EMPTY : used.scheduler().replicated();
+  }
+
+  /** The plan from which the activation was created. */
+  public ChildPlan plan() {
+    return plan;
+  }
+
+  /** The bean of which the child is an instance. */
+  public SupervisedBean bean() {
+    return plan.bean();
+  }
+
+  /** Whether the object is its instance. */
+  boolean isInstance(Object candidate) {
+    Instance running = instance;
+    return running != null && running.is(candidate);
+  }
+
+  /** Whether it can be called. */
+  boolean isRunning() {
+    return end.isRunning();
+  }
+
+  public EntityLife life() {
+    return life;
+  }
+
+  public ActivationResources resources() {
+    return resources;
+  }
+
+  ChildHost host() {
+    return host;
+  }
+
+  ChildCalls calls() {
+    return calls;
+  }
+
+  ChildTimers timers() {
+    return timers;
+  }
+
+  public HeldEvents heldEvents() {
+    return committing.events();
+  }
+
+  CommittingInstance committing() {
+    return committing;
+  }
+
+  /** Created on first use, so that other children pay nothing. May block and throw. */
+  ChildLedger ledger() {
+    StateKeeper state = requireKeeper();
+    synchronized (committing) {
+      if (ledger == null) {
+        ledger = new ChildLedger(this, host, state);
+      }
+      return ledger;
+    }
+  }
+
+  Optional<ChildLedger> usedLedger() {
+    return Optional.ofNullable(ledger);
+  }
+
+  /** The keeper, with the saved record; a child without state gets one now. May block and throw. */
+  StateKeeper requireKeeper() {
+    StateKeeper state = keeper;
+    if (state == null) {
+      state = new StateKeeper(
+          committing, host.deliveries().statelessRules(), host.stateCodec(), plan.state());
+      state.load();
+      synchronized (committing) {
+        state = Objects.requireNonNullElse(keeper, state);
+        keeper = state;
+        if (lastSnapshotTaken) {
+          state.discard();
+        }
+      }
+    }
+    state.load();
+    return state;
+  }
+
+  /** Accepts no further change of the record. */
+  void closeRecord() {
+    StateKeeper state;
+    synchronized (committing) {
+      lastSnapshotTaken = true;
+      state = keeper;
+    }
+    if (state != null) {
+      state.close();
+    }
+  }
+
+  /** Null if the bean has no state and has not used its ledger. */
+  @Nullable
+  StateKeeper keeper() {
+    return keeper;
+  }
+
+  /** Empty if there is no {@link #keeper}. */
+  public Optional<StateOperations> state() {
+    return Optional.ofNullable(keeper).map(present -> new StateOperations(this, present));
+  }
+
+  /** The version of the last checkpoint, which may not be replicated yet. */
+  public StateVersion stateVersion() {
+    StateKeeper state = keeper;
+    return state == null || isTerminating()
+        ? StateVersion.NONE
+        : StateVersion.of(plan.state().startId(), state.checkpoint());
+  }
+
+  /** The lifecycle that creates and destroys its instance. */
+  InstanceLifecycle lifecycle() {
+    return new InstanceLifecycle(this, host.chains(), log);
+  }
+
+  /** The tracker of its phase and its end. */
+  ActivationEnd end() {
+    return end;
+  }
+
+  // ---- ticks
+
+  /** Replicates to all members that the ticks of a method have run up to the given time. */
+  CompletionStage<Boolean> recordTick(String method, Instant time) {
+    return host.listener().tick(this, method, time);
+  }
+
+  /** Records a tick and waits until it is replicated to all members; false if the tick must not run. */
+  boolean recordTickAndWait(String method, Instant time) {
+    try {
+      return recordTick(method, time).toCompletableFuture().get();
+    } catch (ExecutionException failed) {
+      throw new IllegalStateException(failed);
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** As {@link ChildTimers#dispatchEvent}. */
+  void dispatchEvent(Method method, Object event) {
+    timers.dispatchEvent(method, event);
+  }
+
+  // ---- calls
+
+  /** The instance, while it can be called. */
+  @Nullable
+  Instance callable() {
+    return isRunning() ? instance : null;
+  }
+
+  // ---- the start
+
+  void start() {
+    ActivationStart start = new ActivationStart(this, host, log, timers, keeper);
+    host.threads().execute(start::begin);
+  }
+
+  /** Reads the start arguments; to be called before the instance is created. */
+  void loadArguments() {
+    arguments = plan.arguments().get();
+  }
+
+  /** Sets the instance that receives calls once the child is active. */
+  void attachInstance(Instance created) {
+    committing.wrap(created);
+    instance = calls.instrument(committing);
+  }
+
+  /** Whether it is running and has reached the idle limit of its bean. */
+  public boolean isIdleTimeoutReached() {
+    return untilIdleTimeout().filter(left -> left.isNegative() || left.isZero()).isPresent();
+  }
+
+  /** The time until it is passivated or ends if it stays idle; empty if it is not idle, or has no limit. */
+  Optional<Duration> untilIdleTimeout() {
+    OptionalLong since = idleSince();
+    if (since.isEmpty()) {
+      return Optional.empty();
+    }
+    long idle = host.timerClock().nanoTime() - since.getAsLong();
+    Optional<Duration> limit = plan.bean()
+        .policy()
+        .onDemand()
+        .flatMap(OnDemand::idleTimeout)
+        .map(timeout -> timeout.minusNanos(idle));
+    return Stream.concat(limit.stream(), life.untilEnd(idle).stream()).min(Duration::compareTo);
+  }
+
+  /** When it was last used, by {@code TimerClock.nanoTime}; empty if it is busy, holds a resource or does not run. */
+  public OptionalLong idleSince() {
+    return isRunning()
+            && resources.isEmpty()
+            && usedLedger().filter(ChildLedger::keepsChildActive).isEmpty()
+        ? calls.idleSince()
+        : OptionalLong.empty();
+  }
+
+  // ---- rebalancing
+
+  @Override
+  public boolean mustStay(Duration busyFor, Duration pendingFor) {
+    RebalanceRule rule = plan.bean().policy().rebalance();
+    boolean unsaved = keeper != null && keeper.failure().isPresent();
+    return unsaved
+        || (keeper != null
+            && host.rollout().hasOlderMember(plan.bean().name(), keeper.requiredVersion()))
+        || !rule.allowed()
+        || !resources.isEmpty()
+        || (rule.waitsForIdle(pendingFor) && isBusyFor(busyFor.toNanos()));
+  }
+
+  /** Ignores a work loop, which has no end to wait for, and a stopping child, which already has a time limit. */
+  private boolean isBusyFor(long nanos) {
+    boolean starting = end.isStartingOrActive() && !end.isRunning();
+    return starting
+        ? System.nanoTime() - createdNanos >= nanos
+        : end.isRunning() && calls.isBusyFor(nanos);
+  }
+
+  @Override
+  public void hold() {
+    calls.hold();
+  }
+
+  @Override
+  public void resume() {
+    calls.resume();
+  }
+
+  // ---- the end
+
+  /** Saves the state ahead of a stop, while the child keeps running. Completes when the save ends, with any outcome. */
+  CompletableFuture<Void> preReplicate() {
+    return keeper == null || keeper.rules().durability() == Durability.EACH_CALL
+        ? CompletableFuture.completedFuture(null)
+        : new StateOperations(this, keeper).save(false).thenAccept(known -> {});
+  }
+
+  /** Holds new calls, because the child is about to stop. Completes with whether all members have its state. */
+  public CompletableFuture<Boolean> holdForStop() {
+    calls.holdForStop();
+    return keeper == null
+        ? CompletableFuture.completedFuture(false)
+        : new StateOperations(this, keeper).save(true);
+  }
+
+  /** Resumes after {@link #holdForStop}. */
+  public void cancelStop() {
+    calls.cancelStop();
+  }
+
+  void stop() {
+    end.requestStop();
+  }
+
+  /** Detaches the instance from calls and returns it for destruction; null if there is none. */
+  @Nullable
+  Instance detachInstance() {
+    Instance last = instance;
+    instance = null;
+    return last;
+  }
+}

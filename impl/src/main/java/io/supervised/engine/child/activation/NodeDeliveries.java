@@ -1,0 +1,309 @@
+package io.supervised.engine.child.activation;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.delivery.DurableObservers;
+import io.supervised.engine.child.ledger.DeliveryClock;
+import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.LossReport;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Receivers;
+import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.problem.Problem;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The services that the ledgers of one node's children share: clock, transport, codecs and problem reports. Thread-safe. */
+public final class NodeDeliveries {
+  /** Delivers a message once. Throws nothing; the stage completes on a thread that may block. */
+  public interface Transport {
+    CompletionStage<?> deliver(PendingMessage message);
+
+    /** The time limit of an attempt. */
+    Duration deadline();
+  }
+
+  /** The node's view of the receivers of messages. Methods may block and throw. */
+  public interface Directory {
+    boolean exists(String child);
+
+    /** False if no child of that type has the name, and no call can start one. */
+    boolean isPossible(String child, Class<?> type);
+
+    /** The record under a name, also if its child is terminated. */
+    Snapshot recordOf(String child);
+  }
+
+  private static final Duration LOSS_LISTED = Duration.ofDays(1);
+  private static final Duration DELAY_LISTED = Duration.ofMinutes(6);
+
+  private final Collection<LiveChild> children;
+  private final DeliveryClock time;
+  private final Clock clock;
+  private final Codec codec;
+  private final StateRules statelessRules = StateRules.ofStateless();
+  private final Map<Class<?>, StoredValues> values = new ConcurrentHashMap<>();
+  private final Map<Class<?>, DeliveryRules> rules = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Receivers> undeliverable = new ConcurrentHashMap<>();
+  private final List<Runnable> clockListeners = new CopyOnWriteArrayList<>();
+  private final Set<Throwable> unconfirmed =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final LossReport droppedMessages;
+  private final LossReport overflows;
+  private final LossReport evictedKeys;
+  private final LossReport missingPages;
+  private final LossReport delayed;
+  private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Transport transport;
+  private volatile @Nullable Directory directory;
+  private volatile DurableObservers observers = DurableObservers.NONE;
+  private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
+  private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
+  private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
+  private @Nullable Instant parkedSince;
+
+  NodeDeliveries(Collection<LiveChild> children, Clock base, Codec codec) {
+    this.children = children;
+    this.time = new DeliveryClock(base);
+    this.clock = time.withZone(ZoneOffset.UTC);
+    this.codec = codec;
+    this.droppedMessages =
+        new LossReport("messages-dropped", LedgerLog.LOG::messagesDropped, LOSS_LISTED, clock);
+    this.overflows =
+        new LossReport("messages-dropped", LedgerLog.LOG::overflowDropped, LOSS_LISTED, clock);
+    this.evictedKeys =
+        new LossReport("idempotency-keys-evicted", LedgerLog.LOG::keysEvicted, LOSS_LISTED, clock);
+    this.missingPages =
+        new LossReport("receipts-missing", LedgerLog.LOG::pagesLost, LOSS_LISTED, clock);
+    this.delayed = new LossReport("delivery-delayed", LedgerLog.LOG::delayed, DELAY_LISTED, clock);
+  }
+
+  /** Called before any child starts. */
+  public void sendThrough(Transport calls) {
+    transport = calls;
+  }
+
+  Transport transport() {
+    return requireNonNull(transport);
+  }
+
+  /** Called before any child starts. */
+  public void lookUpIn(Directory receivers) {
+    directory = receivers;
+  }
+
+  Directory directory() {
+    return requireNonNull(directory);
+  }
+
+  /** Called before any child starts. */
+  public void deliverEventsTo(DurableObservers local) {
+    observers = local;
+  }
+
+  public DurableObservers observers() {
+    return observers;
+  }
+
+  /** Whether a receiver that no longer exists is known to have applied a message. */
+  boolean wasAppliedBeforeEnd(PendingMessage message) {
+    try {
+      return Ledger.remainderOf(directory().recordOf(message.receiver()))
+          .hasRecentlyApplied(message.id());
+    } catch (RuntimeException unavailable) {
+      LedgerLog.LOG.debugf(unavailable, "receipts of '%s' not read", message.receiver());
+      return false;
+    }
+  }
+
+  Receivers undeliverableMethods(Class<?> bean) {
+    return undeliverable.computeIfAbsent(bean, Receivers::ofUndeliverable);
+  }
+
+  public StoredValues values(Class<?> bean) {
+    return values.computeIfAbsent(bean, type -> new StoredValues(type, codec));
+  }
+
+  DeliveryRules rules(Class<?> bean) {
+    return rules.computeIfAbsent(bean, type -> DeliveryRules.of(type, reportedAtDeployment -> {}));
+  }
+
+  StateRules statelessRules() {
+    return statelessRules;
+  }
+
+  void markUnconfirmed(Throwable thrown) {
+    unconfirmed.add(thrown);
+  }
+
+  /**
+   * Whether an activation of this node has thrown this because it could not commit a call. An equal exception that a bean passes on
+   * from a call of its own is a copy, and is the outcome of that bean's call.
+   */
+  public boolean isUnconfirmed(Throwable thrown) {
+    return thrown instanceof OutcomeUnknownException && unconfirmed.contains(thrown);
+  }
+
+  // ---- time
+
+  public Clock clock() {
+    return clock;
+  }
+
+  /** Replaces the source of the time, for a test. */
+  public void useClock(InstantSource source) {
+    time.follow(source);
+    clockChanged();
+  }
+
+  /** Begins the deliveries that are due after a test has advanced the time. */
+  public void clockChanged() {
+    children.forEach(
+        child -> child.usedLedger().ifPresent(ledger -> ledger.scheduler().clockChanged()));
+    clockListeners.forEach(Runnable::run);
+  }
+
+  public void onAdvance(Runnable listener) {
+    clockListeners.add(listener);
+  }
+
+  /** Sets the observer that gets the bean and the lateness, in milliseconds, of each attempt to deliver a reminder. */
+  public void onReminder(ObjLongConsumer<String> observer) {
+    reminders = observer;
+  }
+
+  void attemptStarted(SupervisedBean bean, PendingMessage entry) {
+    if (entry.isReminder() && !entry.isUndeliverable()) {
+      reminders.accept(bean.name(), Math.max(0, clock.millis() - entry.nextAttempt()));
+    }
+  }
+
+  /** Whether no child is starting or stopping, and no active child has a delivery that is due or in flight. */
+  public boolean isIdle() {
+    return children.stream()
+        .allMatch(child -> child.isRunning() && ledgerOf(child).work().due() > clock.millis());
+  }
+
+  static Ledger ledgerOf(LiveChild child) {
+    StateKeeper keeper = child.keeper();
+    return keeper == null ? Ledger.EMPTY : keeper.ledger().get();
+  }
+
+  // ---- problems
+
+  /** Reports the messages that a terminated child has not delivered. */
+  public void dropped(String child, int count) {
+    if (count > 0) {
+      droppedMessages.add(child, count);
+    }
+  }
+
+  LossReport overflows() {
+    return overflows;
+  }
+
+  LossReport delayed() {
+    return delayed;
+  }
+
+  void warnIfKeysExpireEarly(SupervisedBean bean) {
+    bean.policy()
+        .onDemand()
+        .filter(demand -> !demand.passivates())
+        .flatMap(OnDemand::idleTimeout)
+        .filter(expiry ->
+            expiry.toMillis() < rules(bean.type()).keyRetention() && warnedBeans.add(bean.name()))
+        .ifPresent(expiry -> LedgerLog.LOG.keysExpireEarly(bean.name(), expiry));
+  }
+
+  LossReport evictedKeys() {
+    return evictedKeys;
+  }
+
+  LossReport missingPages() {
+    return missingPages;
+  }
+
+  /** Adds the parked deliveries of passivated children, counted by child, to the problem list. */
+  public void includeParked(Supplier<Map<String, Integer>> passivated) {
+    parkedElsewhere = passivated;
+  }
+
+  /** Adds the outboxes of departed nodes to the problem list. */
+  public void includeStranded(Supplier<Optional<Problem>> outboxes) {
+    stranded = outboxes;
+  }
+
+  public static String describeStranded(long messages, String example) {
+    return LedgerLog.LOG.stranded(messages, example);
+  }
+
+  List<Problem> problems() {
+    return Stream.of(
+            parked(),
+            delayed.problem(),
+            droppedMessages.problem(),
+            overflows.problem(),
+            stranded.get(),
+            evictedKeys.problem(),
+            missingPages.problem())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** The number of parked deliveries of each child of this node that has any. */
+  public NavigableMap<String, Integer> parkedByChild() {
+    NavigableMap<String, Integer> byChild = new TreeMap<>(parkedElsewhere.get());
+    for (LiveChild child : children) {
+      int parked = ledgerOf(child).work().parked();
+      if (parked > 0) {
+        byChild.put(child.plan().name(), parked);
+      }
+    }
+    return byChild;
+  }
+
+  private synchronized Optional<Problem> parked() {
+    NavigableMap<String, Integer> byChild = parkedByChild();
+    if (byChild.isEmpty()) {
+      parkedSince = null;
+      return Optional.empty();
+    }
+    parkedSince = Objects.requireNonNullElseGet(parkedSince, Instant::now);
+    long count = byChild.values().stream().mapToLong(Integer::longValue).sum();
+    return Optional.of(new Problem(
+        "delivery-parked",
+        LedgerLog.LOG.parkedProblem(count, byChild.firstKey()),
+        count,
+        parkedSince));
+  }
+}

@@ -1,0 +1,140 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.CallCommit.HeldReply;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.Attempts;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Receivers;
+import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Refusal;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Mailbox task that passes the earliest reminder or undeliverable message to its method, if it is due. The commit of that method removes
+ * the entry, or advances a periodic reminder.
+ *
+ * @param done gets whether a method has run, successfully or not
+ */
+record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) implements Delivery {
+
+  @Override
+  public void refuse(Refusal reason) {
+    done.accept(false);
+  }
+
+  @Override
+  public boolean acceptsHeldReply() {
+    return true;
+  }
+
+  @Override
+  public void perform(Instance instance) {
+    Optional<PendingMessage> due =
+        child.ledger().current().nextLocal().filter(entry -> entry.nextAttempt() <= now());
+    if (due.isEmpty() || host.isStoreRefusing()) {
+      done.accept(false);
+    } else {
+      child.lifecycle().run(() -> fire(due.get()));
+    }
+  }
+
+  private void fire(PendingMessage entry) {
+    try {
+      host.deliveries().attemptStarted(child.bean(), entry);
+      Object result = invoke(entry);
+      if (result instanceof HeldReply committed) {
+        var unused =
+            committed.whenComplete((value, unconfirmed) -> done.accept(unconfirmed == null));
+      } else if (result instanceof CompletionStage<?> stage) { // completes within the turn
+        var unused = stage.whenComplete((value, failure) -> ended(entry, failure));
+      } else {
+        done.accept(true);
+      }
+    } catch (InvocationTargetException thrown) {
+      ended(entry, thrown.getTargetException());
+    } catch (IllegalAccessException | RuntimeException | Error failed) {
+      ended(entry, failed);
+    }
+  }
+
+  private @Nullable Object invoke(PendingMessage entry)
+      throws IllegalAccessException, InvocationTargetException {
+    ChildLedger ledger = child.ledger();
+    StoredValues values = ledger.values();
+    Receivers methods = entry.isUndeliverable()
+        ? host.deliveries().undeliverableMethods(child.bean().type())
+        : values.receivers();
+    Object message = values.readMessage(entry.payload(), methods);
+    child.committing().awaitOutput();
+    Instance instance = child.calls().instrument(new Consuming(child, entry));
+    if (!entry.isUndeliverable()) {
+      return instance.invoke(methods.find(message), new Object[] {message});
+    }
+    boolean wasTerminating = child.isTerminating();
+    try {
+      Object result = instance.invoke(
+          methods.find(message), new Object[] {message, ledger.failures().causeOf(entry)});
+      ledger.failures().handled(entry);
+      return result;
+    } finally {
+      if (wasTerminating && !child.isTerminating()) {
+        LedgerLog.LOG.terminationCancelled(child.plan().name());
+        child.committing().reload(); // restarts its work loop and timers
+      }
+    }
+  }
+
+  private void ended(PendingMessage entry, @Nullable Throwable failure) {
+    if (failure == null || host.deliveries().isUnconfirmed(failure)) {
+      done.accept(failure == null);
+      return;
+    }
+    Attempts next = child.ledger().failures().of(entry, failure);
+    long now = now();
+    var unused = child
+        .requireKeeper()
+        .amend(ledger ->
+            ledger.with(backlog -> backlog.update(entry, present -> present.failed(next, now))))
+        .thenAccept(outcome -> done.accept(outcome.isSafe()));
+  }
+
+  private long now() {
+    return child.now().toEpochMilli();
+  }
+
+  /** If the method has cancelled or replaced the reminder, the id is gone and the receipt changes nothing. */
+  private record Consuming(LiveChild child, PendingMessage entry) implements ForwardingInstance {
+
+    @Override
+    public Instance instance() {
+      return child.committing();
+    }
+
+    @Override
+    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+        throws IllegalAccessException, InvocationTargetException {
+      StateKeeper keeper = child.requireKeeper();
+      int requests = child.ledger().terminationRequests();
+      return child.committing().commitEvenIfTerminating(method, arguments, (result, thrown) -> {
+        // What an @Undeliverable method returns to a terminating child must not be deleted with it.
+        if (child.isTerminating()
+            && child.ledger().terminationRequests() == requests
+            && keeper.hasChangedState()) {
+          keeper.ledger().change(ledger -> ledger.withTermination(false));
+        }
+        PendingMessage next =
+            entry.nextOccurrence(child.ledger().nextId(), child.now().toEpochMilli());
+        keeper.ledger().change(ledger -> ledger.with(backlog -> backlog.consume(entry, next)));
+      });
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.supervised.engine.child.activation;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.Cron;
+import io.supervised.engine.child.JobRun;
+import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.activation.ScheduledWorkRunner.Work;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimedMethod;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Records the runs of this node's {@code @Every} and {@code @Cron} methods, and runs one on an operator's request. Thread-safe. */
+public final class ScheduledJobs {
+
+  private static final int CAPACITY = 10_000;
+
+  private record Job(String child, String method) {}
+
+  private final ChildHost host;
+  private final Set<Job> running = ConcurrentHashMap.newKeySet();
+
+  /** Outlives activations, because a failed run often crashes its child. Oldest first. */
+  private final Map<Job, JobRun> lastRuns = new LinkedHashMap<>();
+
+  ScheduledJobs(ChildHost host) {
+    this.host = host;
+  }
+
+  /** The scheduled methods of a bean. */
+  public List<Method> methods(SupervisedBean bean) {
+    return Stream.concat(
+            bean.crons().stream().map(CronMethod::method),
+            bean.timers().stream().map(TimedMethod::method))
+        .toList();
+  }
+
+  /** Runs a method once in the child's turn. Its schedule does not change. */
+  public MailboxTask<JobRun> runNow(LiveChild child, Method method) {
+    MailboxTask<JobRun> task = new MailboxTask<>(true, false, instance -> {
+      AtomicReference<JobRun> result = new AtomicReference<>();
+      ScheduledWorkRunner run = new ScheduledWorkRunner(child, host);
+      run.execute(run.monitored(method.getName(), recorded(child, method, result::set)), instance);
+      return requireNonNull(result.get());
+    });
+    child.calls().enqueue(task);
+    return task;
+  }
+
+  Work recorded(LiveChild child, Method method, Consumer<JobRun> listener) {
+    return instance -> {
+      Job job = new Job(child.plan().name(), method.getName());
+      Instant started = host.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+      long begun = System.nanoTime();
+      String failure = "";
+      running.add(job);
+      try {
+        instance.invoke(method, new Object[0]);
+      } catch (ReflectiveOperationException | RuntimeException | Error thrown) {
+        failure = Thrown.text(thrown);
+        throw thrown;
+      } finally {
+        JobRun run =
+            new JobRun(started, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun), failure);
+        remember(job, run);
+        running.remove(job);
+        replicate(child, method, run);
+        listener.accept(run);
+      }
+    };
+  }
+
+  private synchronized void remember(Job job, JobRun run) {
+    lastRuns.remove(job);
+    lastRuns.put(job, run);
+    if (lastRuns.size() > CAPACITY) {
+      lastRuns.remove(lastRuns.keySet().iterator().next());
+    }
+  }
+
+  /** This costs a write, which neither a frequent {@code @Every} method nor a node without an admin endpoint should pay. */
+  private void replicate(LiveChild child, Method method, JobRun run) {
+    if (host.countsCalls()
+        && child.bean().crons().stream().anyMatch(cron -> cron.method().equals(method))) {
+      var unused = child.recordTick(run.tickKey(method.getName()), run.started());
+    }
+  }
+
+  private synchronized Optional<JobRun> lastRun(Job job, Map<String, Instant> ticks) {
+    return Stream.concat(
+            Stream.ofNullable(lastRuns.get(job)), JobRun.in(ticks, job.method()).stream())
+        .max(Comparator.comparing(JobRun::started));
+  }
+
+  /** Whether the last run of any of the child's methods has failed. */
+  public boolean hasFailure(String child, SupervisedBean bean, Map<String, Instant> ticks) {
+    return methods(bean).stream()
+        .flatMap(method -> lastRun(new Job(child, method.getName()), ticks).stream())
+        .anyMatch(run -> !run.failure().isEmpty());
+  }
+
+  /** The jobs of a child of this node's segments, whether or not it is active. */
+  public List<JobStatus> of(
+      String child, SupervisedBean bean, Map<String, Instant> ticks, boolean passivated) {
+    Optional<LiveChild> live = host.find(child);
+    List<JobStatus> jobs = new ArrayList<>();
+    for (CronMethod cron : bean.crons()) {
+      boolean scheduled = live.isPresent() || (passivated && cron.missed() == Cron.Missed.RUN_ONCE);
+      Optional<Instant> next =
+          scheduled ? cron.schedule().next(host.clock().instant()) : Optional.empty();
+      jobs.add(status(new Job(child, cron.name()), cron.expression(), ticks, next));
+    }
+    for (TimedMethod timed : bean.timers()) {
+      String name = timed.method().getName();
+      String period = timed.period().toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+      jobs.add(status(
+          new Job(child, name),
+          "every " + period,
+          ticks,
+          live.flatMap(active -> active.timers().nextRun(name))));
+    }
+    return jobs;
+  }
+
+  private JobStatus status(
+      Job job, String schedule, Map<String, Instant> ticks, Optional<Instant> next) {
+    return new JobStatus(
+        job.child(),
+        job.method(),
+        schedule,
+        running.contains(job),
+        lastRun(job, ticks).orElse(null),
+        next.orElse(null));
+  }
+}

@@ -1,0 +1,60 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.CallChains;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+
+/** Runs scheduled work as a call without a caller. */
+record ScheduledWorkRunner(LiveChild child, ChildHost host) {
+
+  /** A piece of scheduled work. */
+  interface Work {
+    void runOn(Instance instance) throws InvocationTargetException, IllegalAccessException;
+  }
+
+  /** The same work, listed as a problem from a failure until its next success. */
+  Work monitored(String method, Work work) {
+    return instance -> {
+      try {
+        work.runOn(instance);
+        host.problems().runSucceeded(child.plan(), method);
+      } catch (InvocationTargetException | RuntimeException | Error thrown) {
+        host.problems().runFailed(child.plan(), method, thrown);
+        throw thrown;
+      }
+    };
+  }
+
+  /** The run of an {@code @Every} or {@code @Cron} method. */
+  Work job(Method method) {
+    return monitored(method.getName(), host.jobs().recorded(child, method, run -> {}));
+  }
+
+  void execute(Work work, Instance instance) {
+    if (child.isTerminating()) {
+      return;
+    }
+    CallChains.Link before = host.chains().enter(List.of(), child.plan().name());
+    try {
+      work.runOn(instance);
+    } catch (InvocationTargetException thrown) {
+      logFailure(thrown.getTargetException());
+    } catch (IllegalAccessException | RuntimeException | Error thrown) {
+      logFailure(thrown);
+    } finally {
+      host.chains().leave(before);
+    }
+  }
+
+  /** Logs a failure unless the child is inactive: a crash is logged when the activation ends. */
+  void logFailure(Throwable thrown) {
+    if (child.isActive()) {
+      ChildLog.LOG.timerFailed(
+          child.plan().name(), child.node(), child.token(), Thrown.printable(thrown));
+    }
+  }
+}

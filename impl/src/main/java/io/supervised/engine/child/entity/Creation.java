@@ -1,0 +1,68 @@
+package io.supervised.engine.child.entity;
+
+import io.supervised.engine.child.commit.CommitContext;
+import io.supervised.engine.child.state.WriteOutcome;
+
+/**
+ * Tracks whether the entity of an activation exists. An entity with {@code @Creates} methods is started before it does, and the first write of its
+ * state creates it. The activation therefore writes nothing until such a method commits. Thread-safe.
+ */
+public final class Creation implements CommitContext.Existence {
+
+  private enum Phase {
+    UNREAD,
+    PENDING,
+    COMMITTED,
+    REPLICATED
+  }
+
+  /** The creation of any child that exists by its entry alone. */
+  private static final Creation DONE = new Creation(Phase.REPLICATED);
+
+  private volatile Phase phase;
+
+  private Creation(Phase phase) {
+    this.phase = phase;
+  }
+
+  /** The creation of a child that is starting; {@code byState} says whether it exists only if it has a state. */
+  public static Creation of(boolean byState) {
+    return byState ? new Creation(Phase.UNREAD) : DONE;
+  }
+
+  @Override
+  public void loaded(boolean hasState) {
+    if (phase == Phase.UNREAD) {
+      phase = hasState ? Phase.REPLICATED : Phase.PENDING;
+    }
+  }
+
+  @Override
+  public boolean isPending() {
+    return phase == Phase.PENDING;
+  }
+
+  /** Whether all members are known to have the entity. */
+  public boolean isReplicated() {
+    return phase == Phase.REPLICATED;
+  }
+
+  @Override
+  public boolean permitsWrites() {
+    return phase == Phase.COMMITTED || phase == Phase.REPLICATED;
+  }
+
+  @Override
+  public void commit() {
+    if (phase == Phase.PENDING) {
+      phase = Phase.COMMITTED;
+    }
+  }
+
+  @Override
+  public void written(WriteOutcome outcome) {
+    if (phase == Phase.COMMITTED && outcome.isSafe()) {
+      phase = Phase.REPLICATED;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.supervised.engine.child.mailbox;
+
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks the stages that an instance has returned and not yet completed, which count as work in progress. Thread-safe. */
+public final class AsyncResults {
+  private static final long CHECK_MILLIS = 20;
+
+  /**
+   * The time at which each stage was returned; null before the first. The keys are weak, because an unreachable stage can never complete.
+   */
+  private @Nullable Map<CompletionStage<?>, Long> pending;
+
+  private int heldReplies;
+
+  public void add(CompletionStage<?> result) {
+    // A minimal stage, as from completedStage(), throws from isDone().
+    if (result instanceof CompletableFuture<?> future
+        && future.toCompletableFuture().isDone()) {
+      return;
+    }
+    register(result);
+    var unused = result.whenComplete((value, thrown) -> unregister(result));
+  }
+
+  private synchronized void register(CompletionStage<?> result) {
+    if (pending == null) { // most children never return a stage
+      pending = new WeakHashMap<>();
+    }
+    pending.put(result, System.nanoTime());
+  }
+
+  private synchronized void unregister(CompletionStage<?> result) {
+    if (pending != null) {
+      pending.remove(result);
+      notifyAll();
+    }
+  }
+
+  /** Counts a reply that waits for replication after the turn of its call. */
+  public synchronized void countHeld(int change) {
+    heldReplies += change;
+    assert heldReplies >= 0;
+  }
+
+  private synchronized boolean hasPending() {
+    return count() + heldReplies > 0;
+  }
+
+  /** The number of stages that the bean has returned. */
+  public synchronized int count() {
+    return pending == null ? 0 : pending.size();
+  }
+
+  /** Waits until none is pending, for as long as the condition holds. */
+  public void await(BooleanSupplier keepWaiting) throws InterruptedException {
+    while (hasPending() && keepWaiting.getAsBoolean()) {
+      awaitChange();
+    }
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // the caller loops, and checks its condition without this lock
+  private synchronized void awaitChange() throws InterruptedException {
+    if (hasPending()) {
+      wait(CHECK_MILLIS);
+    }
+  }
+
+  /** Whether a stage has been pending for at least the given time. */
+  public synchronized boolean hasPendingFor(long nanos) {
+    return pending != null
+        && pending.values().stream().anyMatch(since -> System.nanoTime() - since >= nanos);
+  }
+}

@@ -1,0 +1,20 @@
+package io.supervised.engine.child.mailbox;
+
+import io.supervised.engine.child.bean.SupervisedBean;
+
+/** A running child as its callers see it. */
+public interface Callee {
+
+  /** The bean of which the child is an instance. */
+  SupervisedBean bean();
+
+  /** Adds a call to the mailbox, or refuses it immediately. */
+  void enqueue(Delivery call);
+
+  /**
+   * Performs a call in the caller's thread, if no other one runs or waits.
+   *
+   * @return false if the child is busy or has ended; nothing was done then
+   */
+  boolean performNow(Delivery call);
+}

@@ -1,0 +1,73 @@
+package io.supervised.engine.child.mailbox;
+
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.ledger.CallIdentity;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A call that is handed to a child. It is performed once or refused once. */
+public interface Delivery {
+
+  /** Whether it may run concurrently with other calls of the child. */
+  default boolean isConcurrent() {
+    return false;
+  }
+
+  /** The method that a caller has asked for; empty for work of the node itself. */
+  default Optional<Method> method() {
+    return Optional.empty();
+  }
+
+  /** The time until the deadline of its caller; empty if no caller waits for it. */
+  default Optional<Duration> timeLeft() {
+    return Optional.empty();
+  }
+
+  /** Present if the child must apply it only once, however often it arrives. */
+  default @Nullable CallIdentity identity() {
+    return null;
+  }
+
+  /** Whether it is known to be a call that would create the child if that did not exist. May run application code. */
+  default boolean mayCreate() {
+    return false;
+  }
+
+  /** Whether its caller queues it if it is refused. Only the queued call can tell whether it {@link #mayCreate}. */
+  default boolean isDirect() {
+    return false;
+  }
+
+  /** The local caller that wants to perform it on its own thread, if any. */
+  default @Nullable CallerThread callerThread() {
+    return null;
+  }
+
+  /** Whether another instance of the child may perform it, if a call ends this instance first. */
+  default boolean canRunOnNextInstance() {
+    return false;
+  }
+
+  /** Whether it accepts a stage in place of the result, so that no thread waits for replication. */
+  default boolean acceptsHeldReply() {
+    return false;
+  }
+
+  /** Whether it postpones the passivation or expiry of the child. */
+  default boolean countsAsUse() {
+    return true;
+  }
+
+  /** Whether it completes a call in progress, so that it runs even while the mailbox is on hold. */
+  default boolean endsCall() {
+    return false;
+  }
+
+  /** Performs the call on a thread for user code, while only concurrent calls of the child may be running. Does not throw. */
+  void perform(Instance instance);
+
+  /** Reports that the call will not be performed. Does not block, and may be called on any thread. */
+  void refuse(Refusal reason);
+}

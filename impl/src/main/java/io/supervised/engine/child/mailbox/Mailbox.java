@@ -1,0 +1,355 @@
+package io.supervised.engine.child.mailbox;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the calls of one activation one at a time in arrival order, and concurrent calls alongside them. At most {@code capacity} calls are
+ * queued or running concurrently.
+ *
+ * <p>While calls are queued, one thread of the executor drains them. A caller that finds the mailbox idle may {@link #enter} it instead,
+ * and run the call on its own thread. While the mailbox is on {@link #hold}, new calls wait. Thread-safe.
+ */
+public final class Mailbox {
+
+  /** Shared placeholder for a queue that has never been used, which is the case for most children. */
+  private static final Deque<Delivery> NEVER_USED = new ArrayDeque<>(0);
+
+  private final int capacity;
+  private final Executor executor;
+  private final Consumer<Delivery> handler;
+  private Deque<Delivery> waiting = NEVER_USED;
+  private Deque<Delivery> deferred = NEVER_USED; // waits for the end of a hold
+  private boolean busy;
+  private int runningConcurrent; // running concurrent calls
+  private boolean held;
+  private boolean stopping;
+  private boolean closed;
+  private boolean extended; // the turn outlasts the thread that began it
+  private boolean parked; // and that thread has left
+
+  /** Creates an open mailbox; {@code handler} performs or refuses a delivery, and must not throw. */
+  public Mailbox(int capacity, Executor executor, Consumer<Delivery> handler) {
+    this.capacity = capacity;
+    this.executor = executor;
+    this.handler = handler;
+  }
+
+  /** Accepts a call, or refuses it immediately. */
+  public void add(Delivery delivery) {
+    Refusal refusal = delivery.isConcurrent() ? startConcurrent(delivery) : enqueue(delivery);
+    if (refusal != null) {
+      delivery.refuse(refusal);
+    }
+  }
+
+  private @Nullable Refusal startConcurrent(Delivery delivery) {
+    synchronized (this) {
+      if (closed) {
+        return Refusal.NOT_HERE;
+      }
+      if (isFull()) {
+        return Refusal.OVERLOADED;
+      }
+      if (isHeld()) {
+        defer(delivery);
+        return null;
+      }
+      runningConcurrent++;
+    }
+    CallerThread caller = delivery.callerThread();
+    if (caller != null && caller.offer(() -> runConcurrentAsCaller(delivery, caller))) {
+      return null;
+    }
+    try {
+      executor.execute(() -> {
+        handler.accept(delivery);
+        leaveConcurrent();
+      });
+      return null;
+    } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+      leaveConcurrent();
+      return Refusal.OVERLOADED;
+    }
+  }
+
+  private void runConcurrentAsCaller(Delivery delivery, CallerThread caller) {
+    try {
+      handler.accept(delivery);
+    } finally {
+      leaveConcurrent();
+    }
+    if (caller.hasDeclined()) {
+      add(delivery);
+    }
+  }
+
+  private void append(Delivery delivery) {
+    if (waiting == NEVER_USED) {
+      waiting = new ArrayDeque<>(1);
+    }
+    waiting.add(delivery);
+  }
+
+  private boolean defer(Delivery delivery) {
+    if (deferred == NEVER_USED) {
+      deferred = new ArrayDeque<>(1);
+    }
+    return deferred.add(delivery);
+  }
+
+  private boolean isFull() {
+    return waiting.size() + deferred.size() + runningConcurrent >= capacity;
+  }
+
+  private @Nullable Refusal enqueue(Delivery delivery) {
+    boolean idle;
+    boolean refusable = !(delivery instanceof CallCompletion);
+    synchronized (this) {
+      if (closed && refusable) {
+        return Refusal.NOT_HERE;
+      }
+      if (isFull() && refusable) {
+        return Refusal.OVERLOADED;
+      }
+      if (isHeld() && !delivery.endsCall()) {
+        defer(delivery);
+        return null;
+      }
+      append(delivery);
+      idle = !busy;
+      busy = true;
+    }
+    if (idle) {
+      scheduleDrain();
+    }
+    return null;
+  }
+
+  private boolean isHeld() {
+    return held || stopping;
+  }
+
+  /** Holds all deliveries except those that complete a running call. */
+  public synchronized void hold() {
+    held = true;
+    deferWaiting();
+  }
+
+  /** Holds deliveries because the child is about to stop. A {@link #resume} for another hold does not release them. */
+  public synchronized void holdForStop() {
+    stopping = true;
+    deferWaiting();
+  }
+
+  private void deferWaiting() {
+    waiting.removeIf(delivery -> !delivery.endsCall() && defer(delivery));
+  }
+
+  /** Ends a {@code hold}, so that the held calls can start. */
+  public void resume() {
+    release(() -> held = false);
+  }
+
+  /** Ends a {@code holdForStop}, because the stop was cancelled. */
+  public void cancelStop() {
+    release(() -> stopping = false);
+  }
+
+  private void release(Runnable change) {
+    List<Delivery> concurrent = new ArrayList<>();
+    boolean idle;
+    synchronized (this) {
+      change.run();
+      if (isHeld()) {
+        return;
+      }
+      deferred.removeIf(delivery -> delivery.isConcurrent() && concurrent.add(delivery));
+      deferred.forEach(this::append);
+      deferred.clear();
+      idle = !busy && !waiting.isEmpty();
+      busy |= idle;
+    }
+    concurrent.forEach(this::add);
+    if (idle) {
+      scheduleDrain();
+    }
+  }
+
+  /** Gives the caller the turn if the mailbox is idle; it must {@link #leave} afterwards. */
+  public synchronized boolean enter() {
+    if (closed || busy || isHeld()) {
+      return false;
+    }
+    busy = true;
+    return true;
+  }
+
+  public void leave() {
+    if (!tryReleaseThread()) {
+      scheduleDrain();
+    }
+  }
+
+  /** Called by the running call: the next one begins only after {@link #endTurn}. */
+  public synchronized void extendTurn() {
+    extended = true;
+  }
+
+  public synchronized boolean isTurnExtended() {
+    return extended;
+  }
+
+  public void endTurn() {
+    synchronized (this) {
+      extended = false;
+      if (!parked) {
+        return;
+      }
+      parked = false;
+    }
+    leave();
+  }
+
+  /** Lets the caller's concurrent call run; it must {@link #leaveConcurrent} afterwards. */
+  public synchronized boolean enterConcurrent() {
+    if (closed || isHeld() || isFull()) {
+      return false;
+    }
+    runningConcurrent++;
+    return true;
+  }
+
+  public synchronized void leaveConcurrent() {
+    runningConcurrent--;
+    notifyAll();
+  }
+
+  /** Whether a call runs, or is about to. */
+  public synchronized boolean isBusy() {
+    return busy || runningConcurrent > 0;
+  }
+
+  /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
+  public synchronized List<Delivery> drainForSuccessor() {
+    closed = true;
+    List<Delivery> drained = new ArrayList<>();
+    waiting.removeIf(call -> call.canRunOnNextInstance() && drained.add(call));
+    deferred.removeIf(call -> call.canRunOnNextInstance() && drained.add(call));
+    return drained;
+  }
+
+  /** Queues the calls that have waited for this instance, without running them yet; false if the mailbox is closed. */
+  public synchronized boolean acceptFromPredecessor(List<Delivery> calls) {
+    if (!closed) {
+      calls.forEach(isHeld() ? this::defer : this::append);
+    }
+    return !closed;
+  }
+
+  /** Refuses the queued calls and all later ones. Running calls continue. */
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    refuseAll(Refusal.NOT_HERE);
+  }
+
+  /** The number of queued and held calls. */
+  public synchronized int waiting() {
+    return waiting.size() + deferred.size();
+  }
+
+  /** Waits until nothing runs, after {@link #close}. */
+  public synchronized void awaitIdle() throws InterruptedException {
+    while (isBusy()) {
+      wait();
+    }
+  }
+
+  private void scheduleDrain() {
+    while (!passToCaller() && !submitDrain()) {
+      refuseAll(Refusal.OVERLOADED);
+      if (tryReleaseThread()) {
+        return;
+      }
+    }
+  }
+
+  /** Passes the turn directly to the caller of the next call, if it runs that call itself. */
+  private synchronized boolean passToCaller() {
+    Delivery next = waiting.peek();
+    if (next == null) {
+      return false;
+    }
+    CallerThread caller = next.callerThread();
+    if (caller == null || !caller.offer(() -> runAsCaller(next, caller))) {
+      return false;
+    }
+    waiting.remove();
+    return true;
+  }
+
+  private void runAsCaller(Delivery delivery, CallerThread caller) {
+    try {
+      handler.accept(delivery);
+      if (caller.hasDeclined()) {
+        synchronized (this) {
+          waiting.addFirst(delivery);
+        }
+      }
+    } finally {
+      leave();
+    }
+  }
+
+  private boolean submitDrain() {
+    try {
+      executor.execute(this::run);
+      return true;
+    } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+      return false;
+    }
+  }
+
+  private void run() {
+    for (Delivery next = next(); next != null; next = next()) {
+      handler.accept(next);
+    }
+  }
+
+  private synchronized @Nullable Delivery next() {
+    return tryReleaseThread() || passToCaller() ? null : waiting.poll();
+  }
+
+  /** Whether the thread may leave, because the turn was extended or nothing waits. */
+  private synchronized boolean tryReleaseThread() {
+    if (extended) {
+      parked = true;
+      return true;
+    }
+    if (!waiting.isEmpty()) {
+      return false;
+    }
+    busy = false;
+    notifyAll();
+    return true;
+  }
+
+  private void refuseAll(Refusal reason) {
+    List<Delivery> refused;
+    synchronized (this) {
+      refused = new ArrayList<>(waiting);
+      refused.addAll(deferred);
+      waiting.clear();
+      deferred.clear();
+    }
+    refused.forEach(delivery -> delivery.refuse(reason));
+  }
+}

@@ -1,0 +1,152 @@
+package io.supervised.engine.child.mailbox;
+
+import io.supervised.engine.child.log.ChildLog;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks the running calls of an activation and their threads. Thread-safe. */
+public final class RunningCalls {
+
+  private volatile @Nullable Set<Running> concurrentCalls; // null before the first
+  private volatile @Nullable Running
+      exclusiveCall; // a field of its own, since most calls are of that kind
+
+  /** A running call. */
+  public static final class Running {
+
+    private final Thread thread = Thread.currentThread();
+    private final long since = System.nanoTime();
+    private final @Nullable Delivery delivery;
+    private final @Nullable String awaitedMethod;
+    private final boolean concurrent;
+    private final boolean nodeThread;
+    private boolean interrupted;
+    private boolean finished;
+    private boolean reported;
+
+    private Running(
+        @Nullable Delivery delivery, @Nullable String awaitedMethod, boolean nodeThread) {
+      this.delivery = delivery;
+      this.awaitedMethod = awaitedMethod;
+      this.concurrent = delivery == null || delivery.isConcurrent();
+      this.nodeThread = nodeThread;
+    }
+
+    public Thread thread() {
+      return thread;
+    }
+
+    /** The method whose stage is pending; null while the call runs on its thread. */
+    public @Nullable String awaitedMethod() {
+      return awaitedMethod;
+    }
+
+    public long nanos() {
+      return System.nanoTime() - since;
+    }
+
+    /** Returns true only the first time, so that a stuck call is logged once. */
+    public synchronized boolean markReported() {
+      boolean first = !reported;
+      reported = true;
+      return first;
+    }
+
+    private synchronized void interrupt() {
+      if (nodeThread && !finished) {
+        interrupted = true;
+        thread.interrupt();
+      }
+    }
+
+    /** Clears an interrupt that was meant for the call, so that it does not affect the thread's next task. */
+    private synchronized boolean end() {
+      finished = true;
+      return interrupted && Thread.interrupted();
+    }
+  }
+
+  /**
+   * Registers a call that starts on this thread.
+   *
+   * @param nodeThread whether the thread belongs to the node and not to the caller, so that it may be interrupted
+   */
+  public Running begin(Delivery delivery, boolean nodeThread) {
+    return add(new Running(delivery, null, nodeThread));
+  }
+
+  /** Registers a call whose method has returned a stage, and that keeps the turn without a thread. */
+  public Running beginWait(String method) {
+    return add(new Running(null, method, false));
+  }
+
+  /** The delivery that this thread is performing, if any. */
+  public Optional<Delivery> current() {
+    return Stream.concat(concurrentCalls().stream(), Stream.ofNullable(exclusiveCall))
+        .filter(call -> call.thread == Thread.currentThread())
+        .flatMap(call -> Stream.ofNullable(call.delivery))
+        .findFirst();
+  }
+
+  private Running add(Running call) {
+    if (call.concurrent) {
+      ensureConcurrentCalls().add(call);
+    } else {
+      exclusiveCall = call;
+    }
+    return call;
+  }
+
+  private synchronized Set<Running> ensureConcurrentCalls() {
+    Set<Running> calls = concurrentCalls;
+    if (calls == null) { // most children have no concurrent methods
+      calls = ConcurrentHashMap.newKeySet();
+      concurrentCalls = calls;
+    }
+    return calls;
+  }
+
+  private Set<Running> concurrentCalls() {
+    Set<Running> calls = concurrentCalls;
+    return calls == null ? Set.of() : calls;
+  }
+
+  public void end(Running call) {
+    if (call.concurrent) {
+      concurrentCalls().remove(call);
+    } else {
+      exclusiveCall = null;
+    }
+    if (call.end()) {
+      ChildLog.LOG.trace("a call ended while it was being interrupted");
+    }
+  }
+
+  public void forEach(Consumer<Running> consumer) {
+    Running call = exclusiveCall;
+    if (call != null) {
+      consumer.accept(call);
+    }
+    concurrentCalls().forEach(consumer);
+  }
+
+  /** Whether a call has been running for at least the given time. */
+  public boolean hasRunningFor(long nanos) {
+    Running call = exclusiveCall;
+    return (call != null && call.nanos() >= nanos)
+        || concurrentCalls().stream().anyMatch(other -> other.nanos() >= nanos);
+  }
+
+  public boolean hasRunning() {
+    return exclusiveCall != null || !concurrentCalls().isEmpty();
+  }
+
+  /** Interrupts the calls that do not run on their caller's thread. */
+  public void interrupt() {
+    forEach(Running::interrupt);
+  }
+}
