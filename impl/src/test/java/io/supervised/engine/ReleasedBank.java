@@ -15,6 +15,8 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Reminder;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.ReleasedLoans.Loan;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -22,8 +24,10 @@ import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.TestNodes;
@@ -303,9 +307,10 @@ final class ReleasedBank implements AutoCloseable {
     }
   }
 
+  final ReleasedLoans lending = new ReleasedLoans();
   private final TestNodes nodes = new TestNodes("released-bank");
   private volatile Instant now = WRITTEN;
-  private ClusterSupervisor node;
+  private volatile ClusterSupervisor node;
 
   static List<Posting> allPostings() {
     return IntStream.range(0, POSTINGS)
@@ -327,33 +332,45 @@ final class ReleasedBank implements AutoCloseable {
   ClusterSupervisor start(UnaryOperator<ClusterOptions> store) {
     OnDemand accounts =
         new OnDemand(Pattern.compile("account-.+"), Optional.of(Duration.ofSeconds(1)), true);
-    EntityType card = new EntityType("card");
-    OnDemand cards = new OnDemand(
-        card.names(),
-        Optional.of(Duration.ofSeconds(1)),
-        true,
-        Integer.MAX_VALUE,
-        Optional.of(card),
-        Optional.of(CARD_EXPIRY));
+    Configuration usual = nodes.configuration();
     node = new ClusterSupervisor(
-        nodes
-            .configuration()
+        usual
+            .with(usual
+                .calls()
+                .withAdapters(List.of(AdapterRules.define(new ReleasedLoans.MoneyAdapter()))))
             .in(store.apply(nodes.options()))
             .with(new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(TOKEN), false))
             .named("only"),
         List.of(
             bean("account", Account.class, Account::new, false)
                 .withPolicy(BeanPolicy.DEFAULT.withOnDemand(accounts)),
-            bean("card", Card.class, Card::new, false)
-                .withPolicy(BeanPolicy.DEFAULT.withOnDemand(cards)),
+            bean("card", Card.class, Card::new, false).withPolicy(entity("card", CARD_EXPIRY)),
+            bean("loan", Loan.class, this::newLoan, false)
+                .withPolicy(entity("loan", Duration.ofDays(3_650))),
             bean("savings", Savings.class, Savings::new, false),
             bean("office", Office.class, Office::new, true),
             bean("archive", Archive.class, self -> new Archive(), true)),
+        new Subscriptions(List.of(), Set.of(), lending.observers()),
         SupervisorListener.NONE,
         getClass().getClassLoader());
     DeliveryControl.useClocks(node, () -> now, InstantSource.system());
     node.start();
     return node;
+  }
+
+  private Loan newLoan(ChildContext self) {
+    return new Loan(self, event -> node.fireDurably(event, Set.of("paid"), self));
+  }
+
+  private static BeanPolicy entity(String name, Duration expiry) {
+    EntityType type = new EntityType(name);
+    return BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
+        type.names(),
+        Optional.of(Duration.ofSeconds(1)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.of(type),
+        Optional.of(expiry)));
   }
 
   private static <T> SupervisedBean bean(
@@ -382,6 +399,10 @@ final class ReleasedBank implements AutoCloseable {
     return node.entities(Card.class);
   }
 
+  Entities<Loan> loans() {
+    return node.entities(Loan.class);
+  }
+
   /** Creates the data that {@link ReleasedDataTest} expects. */
   void populate() {
     node.startChild(ChildSpec.of(Savings.class).named("savings").argument("EUR").build());
@@ -407,9 +428,11 @@ final class ReleasedBank implements AutoCloseable {
     cards().get(CARDS.get(1)).remind();
     cards().get("deleted").pay("key", Payment.number(1));
     cards().delete("deleted");
+    lending.populate(loans());
     await()
         .atMost(TestTimeouts.SOON)
-        .until(() -> node.countPassivatedChildren() == 1 + CARDS.size());
+        .until(() ->
+            node.countPassivatedChildren() == 1 + CARDS.size() + ReleasedLoans.NUMBERS.size());
   }
 
   @Override

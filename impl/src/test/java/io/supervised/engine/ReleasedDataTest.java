@@ -5,13 +5,19 @@ import static io.supervised.engine.ReleasedBank.CARDS;
 import static io.supervised.engine.ReleasedBank.CARD_EXPIRY;
 import static io.supervised.engine.ReleasedBank.KEYS;
 import static io.supervised.engine.ReleasedBank.WRITTEN;
+import static io.supervised.engine.ReleasedLoans.ANNOUNCING;
+import static io.supervised.engine.ReleasedLoans.DELETED;
+import static io.supervised.engine.ReleasedLoans.NUMBERS;
+import static io.supervised.engine.ReleasedLoans.REMINDED;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Entities;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.Reminder;
 import io.supervised.engine.ReleasedBank.Account;
@@ -23,8 +29,21 @@ import io.supervised.engine.ReleasedBank.Notice;
 import io.supervised.engine.ReleasedBank.Office;
 import io.supervised.engine.ReleasedBank.Payment;
 import io.supervised.engine.ReleasedBank.Savings;
+import io.supervised.engine.ReleasedLoans.Contract;
+import io.supervised.engine.ReleasedLoans.Delivered;
+import io.supervised.engine.ReleasedLoans.Instalment;
+import io.supervised.engine.ReleasedLoans.Loan;
+import io.supervised.engine.ReleasedLoans.Money;
+import io.supervised.engine.ReleasedLoans.Paid;
+import io.supervised.engine.ReleasedLoans.Row;
+import io.supervised.engine.ReleasedLoans.Stage;
+import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.base.jdbc.SummarySchema;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.BackupCluster;
+import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -33,13 +52,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.RunScript;
 import org.junit.jupiter.api.Tag;
@@ -53,12 +76,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedDataTest {
   private static final String WITHOUT_ENTITIES = "95a146de";
   private static final String WITH_ENTITIES = "796a1f22";
+  private static final String WITH_LOANS = "06f1e28b";
+
+  private static final String INDEX_ROWS =
+      "SELECT i::text FROM supervised_index i WHERE summary IS NOT NULL ORDER BY state_id, term";
+
+  /** What release 06f1e28b hashes into the tag of a loan's summary: its format, the installation of the trigger, the fields and the bean. */
+  private static final String SUMMARY_TAG =
+      "1 %s [id, 465ed947bb4d, a74a6f34f6c5, ae84696cdeca, 4a7aa89f23ad, 0b929a0e17ac] [loan]";
 
   @TempDir
   private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES})
+  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS})
   void a_journal_opens(String release) throws IOException {
     Files.write(directory.resolve("only-1-1.journal"), released(release, "bank.journal"));
     try (ReleasedBank bank = new ReleasedBank()) {
@@ -77,20 +108,101 @@ class ReleasedDataTest {
     }
   }
 
-  @Test
-  void the_indexed_table_of_a_strict_store_opens() throws IOException, SQLException {
+  @ParameterizedTest
+  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS})
+  void the_indexed_table_of_a_strict_store_opens(String release) throws IOException, SQLException {
     JdbcDataSource database = new JdbcDataSource();
-    database.setURL("jdbc:h2:mem:released-strict-bank");
+    database.setURL("jdbc:h2:mem:released-strict-bank-" + release);
     try (Connection connection = database.getConnection();
         ReleasedBank bank = new ReleasedBank()) {
       RunScript.execute(
-          connection, new StringReader(new String(released(WITH_ENTITIES, "bank.sql"), US_ASCII)));
-      assertWhole(WITH_ENTITIES, bank, bank.start(database, ReleasedBank.STRICT));
+          connection, new StringReader(new String(released(release, "bank.sql"), US_ASCII)));
+      assertWhole(release, bank, bank.start(database, ReleasedBank.STRICT));
     }
   }
 
+  @Test
+  @Tag("processes")
+  void the_tables_of_postgresql_open_and_their_index_rows_stay() throws IOException, SQLException {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
+        ReleasedBank bank = new ReleasedBank()) {
+      DataSource database = restored(server);
+      List<String> written = summarizedIndexRows(database);
+
+      ClusterSupervisor node = bank.start(database, ReleasedBank.STRICT);
+
+      awaitIndexTable(node);
+      assertQueriesFindTheLoans(bank.loans());
+      assertThat(summarizedIndexRows(database)).isNotEmpty().isEqualTo(written);
+      assertWhole(WITH_LOANS, bank, node);
+    }
+  }
+
+  @Test
+  @Tag("processes")
+  void queries_are_answered_from_the_kept_summaries_alone() throws IOException, SQLException {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
+        ReleasedBank bank = new ReleasedBank()) {
+      DataSource database = restored(server);
+      execute(
+          database,
+          "SET LOCAL session_replication_role = replica;" // bypasses the trigger
+              + " UPDATE supervised_entry SET content = '' WHERE status = 2 AND summary_tag IS NOT NULL");
+
+      awaitIndexTable(bank.start(database, ReleasedBank.STRICT));
+
+      assertThat(bank.loans().query().orderBy("rate").page(Row.class, null, 100).rows())
+          .isEqualTo(rows(NUMBERS));
+    }
+  }
+
+  /**
+   * Loads the dump. A node distrusts the summaries of restored tables, whose trigger is another, so they get the tag that the release would have given
+   * them here.
+   */
+  private static DataSource restored(DatabaseServer server) throws IOException, SQLException {
+    DataSource database = server.pool();
+    execute(database, new String(released(WITH_LOANS, "bank.postgresql"), UTF_8));
+    String tag;
+    try (Connection connection = database.getConnection()) {
+      String installation = SummarySchema.installation(connection).orElseThrow();
+      tag = IndexKeys.hash(SUMMARY_TAG.formatted(installation), Long.BYTES);
+    }
+    execute(database, """
+        UPDATE supervised_index SET summary = overlay(summary PLACING decode('%s', 'hex') FROM 1);
+        UPDATE supervised_entry SET summary_tag = %d WHERE summary_tag IS NOT NULL""".formatted(tag, Long.parseUnsignedLong(tag, 16)));
+    return database;
+  }
+
+  /** Until then, the node would scan its entities. */
+  private static void awaitIndexTable(ClusterSupervisor node) {
+    new ArchiveProbe(node)
+        .registry()
+        .archive()
+        .ifPresent(archive -> await().atMost(SOON).until(archive::isIndexed));
+  }
+
+  private static void execute(DataSource database, String script) throws SQLException {
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(script);
+    }
+  }
+
+  private static List<String> summarizedIndexRows(DataSource database) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet found = statement.executeQuery(INDEX_ROWS)) {
+      while (found.next()) {
+        rows.add(found.getString(1));
+      }
+    }
+    return rows;
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES})
+  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS})
   void a_backup_is_restored(String release) throws IOException {
     Path backup = Files.write(directory.resolve("bank.backup"), released(release, "bank.backup"));
     try (ReleasedBank bank = new ReleasedBank()) {
@@ -102,7 +214,16 @@ class ReleasedDataTest {
 
   private static void assertWhole(String release, ReleasedBank bank, ClusterSupervisor node) {
     List<String> cards = release.equals(WITHOUT_ENTITIES) ? List.of() : CARDS;
-    await().atMost(SOON).until(() -> node.countPassivatedChildren() == 1 + cards.size());
+    List<Integer> loans = release.equals(WITH_LOANS) ? NUMBERS : List.of();
+    await()
+        .atMost(SOON)
+        .until(() -> node.countPassivatedChildren() == 1 + cards.size() + loans.size());
+    if (!loans.isEmpty()) {
+      awaitIndexTable(node);
+      assertQueriesFindTheLoans(bank.loans());
+      assertCursorsContinue(bank.loans());
+      assertAdaptedValuesAndCronReminder(bank.loans());
+    }
     assertThat(bank.cards().ids()).containsExactlyInAnyOrderElementsOf(cards);
     assertThat(node.child(Archive.class, "archive").call(Archive::postings))
         .isEqualTo(ReleasedBank.allPostings());
@@ -116,9 +237,78 @@ class ReleasedDataTest {
       assertKeysMatchTheirRetries(bank.account(name));
     }
     assertPendingDeliveriesHappenOnce(bank);
+    if (!loans.isEmpty()) {
+      assertCronReminderFiresAndEventsArrive(bank);
+    }
     if (!cards.isEmpty()) {
       assertEntitiesKeepKeysRemindersAndExpiry(bank);
     }
+  }
+
+  private static void assertQueriesFindTheLoans(Entities<Loan> loans) {
+    assertThat(loans.query().orderBy("rate").page(Row.class, null, 100).rows())
+        .isEqualTo(rows(NUMBERS));
+    assertThat(loans.query().equalTo("branch", "Zürich").orderBy("ends").ids())
+        .containsExactly("9", "6", "3", "0");
+    assertThat(loans
+            .query()
+            .contains("tags", "rest-3")
+            .equalTo("stage", Stage.GRANTED)
+            .ids())
+        .containsExactly("11", "3", "7");
+    assertThat(loans.query().greaterThan("rate", new BigDecimal("0.8")).count()).isEqualTo(3);
+  }
+
+  private static void assertCursorsContinue(Entities<Loan> loans) {
+    GoldenFile cursors = new GoldenFile(WITH_LOANS, "cursors");
+    Map<String, List<Integer>> remaining = Map.of(
+        "id", List.of(3, 4, 5, 6, 7, 8, 9),
+        "rate", List.of(6, 5, 4, 3, 2, 1, 0),
+        "stage", List.of(8, 1, 11, 3, 5, 7, 9));
+    ReleasedLoans.pagedQueries(loans)
+        .forEach((label, query) -> assertThat(query
+                .page(Row.class, new String(cursors.bytes(label), UTF_8), 100)
+                .rows())
+            .as(label)
+            .isEqualTo(rows(remaining.get(label))));
+  }
+
+  private static List<Row> rows(List<Integer> numbers) {
+    return numbers.stream().map(Row::number).toList();
+  }
+
+  private static void assertAdaptedValuesAndCronReminder(Entities<Loan> loans) {
+    for (int number : NUMBERS) {
+      Contract contract = Contract.number(number);
+      assertThat(loans.get(number).contract()).isEqualTo(contract);
+      assertThat(loans.get(number).sign("key", number, contract)).isEqualTo(contract.principal());
+    }
+    assertThat(loans.get(REMINDED).reminders())
+        .extracting(Reminder::name, Reminder::due)
+        .containsExactly(tuple("collect", WRITTEN.plus(Duration.ofHours(2))));
+
+    loans.get(0).move("Bern");
+    assertThat(loans.query().equalTo("branch", "Zürich").ids()).containsExactly("3", "6", "9");
+  }
+
+  /** Four hours have passed since the data was written, which was at one o'clock in the zone of the reminder. */
+  private static void assertCronReminderFiresAndEventsArrive(ReleasedBank bank) {
+    Loan reminded = bank.loans().get(REMINDED);
+    await().atMost(SOON).untilAsserted(() -> {
+      assertThat(reminded.instalments()).containsExactly(new Instalment(new Money(50)));
+      assertThat(reminded.reminders())
+          .extracting(Reminder::due)
+          .containsExactly(WRITTEN.plus(Duration.ofHours(26)));
+      for (String child : List.of("loan/" + ANNOUNCING, "loan/" + DELETED)) {
+        assertThat(bank.lending.delivered)
+            .filteredOn(delivery -> delivery.child().equals(child))
+            .containsExactly(
+                new Delivered(new Paid(new Money(1)), child, WRITTEN),
+                new Delivered(new Paid(new Money(2)), child, WRITTEN));
+      }
+      assertThat(bank.loans().count()).isEqualTo(NUMBERS.size());
+    });
+    assertThat(bank.loans().ifExists(DELETED)).isEmpty();
   }
 
   /** Four hours have passed since the data was written. */
