@@ -15,8 +15,8 @@
   <properties>
     <!-- the tests wait for nodes most of the time, and containers of one JVM share static state -->
     <forkCount>2</forkCount>
-    <previous.infinispan.version>16.1.4</previous.infinispan.version>
-    <previous.protostream.version>6.0.7</previous.protostream.version>
+    <previous.infinispan.version>16.3.3</previous.infinispan.version>
+    <previous.protostream.version>6.0.12</previous.protostream.version>
     <servers.page />
     <redeploys>1</redeploys>
     <restarts>2</restarts>

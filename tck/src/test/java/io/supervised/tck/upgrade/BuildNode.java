@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -34,6 +35,7 @@ public final class BuildNode {
   private final FencedLocks locks;
   private final EntityLoad load;
   private final Map<String, Hold> holds = new HashMap<>();
+  private final Map<String, CompletionStage<Integer>> expected = new HashMap<>();
 
   private BuildNode(Supervisor supervisor, FencedLocks locks) {
     this.locks = locks;
@@ -50,6 +52,7 @@ public final class BuildNode {
                 Tally.class,
                 Basket.class,
                 Wallet.class,
+                Auditor.class,
                 Visits.class,
                 Database.class,
                 FencedLocks.class,
@@ -104,13 +107,15 @@ public final class BuildNode {
               .orElse("absent");
         case "forget" -> Boolean.toString(visits().delete(order[1]));
         case "visitors" -> Long.toString(visits().count());
+        case "visited" ->
+          Long.toString(
+              visits().query().equalTo("count", Integer.valueOf(order[1])).count());
+        case "expect" -> expect(Integer.parseInt(order[1]), order[2]);
+        case "expected" ->
+          expected.remove(order[1]).toCompletableFuture().join().toString();
         case "load" -> {
           load.start();
           yield "loading";
-        }
-        case "drain" -> {
-          supervisor.drain().toCompletableFuture().join();
-          yield "drained";
         }
         case "lives" -> Long.toString(load.lives());
         case "unload" -> load.stop();
@@ -129,6 +134,7 @@ public final class BuildNode {
           yield "done";
         }
         case "book" -> wallet(order[1]).book();
+        case "audits" -> wallet(order[1]).audits();
         case "lock" -> lock(order[1]);
         case "unlock" -> {
           holds.remove(order[1]).close();
@@ -145,6 +151,13 @@ public final class BuildNode {
     return supervisor.entities(Visits.class);
   }
 
+  private String expect(int visits, String id) {
+    expected.put(
+        id,
+        visits().child(id).await(Visits::count, count -> count == visits, Duration.ofMinutes(1)));
+    return "waiting";
+  }
+
   private Wallet wallet(String name) {
     return supervisor.child(Wallet.class, name).proxy();
   }
@@ -152,7 +165,7 @@ public final class BuildNode {
   /** Each of the 20 wallets pays the next one. Answers with the number of the payment. */
   private String pay(String purpose, String number) {
     String receiver = "wallet-" + (Integer.parseInt(number) + 1) % 20;
-    Wallet.Payment payment = new Wallet.Payment(purpose, List.of(1, 2));
+    Wallet.Payment payment = new Wallet.Payment(purpose, List.of(1, 2), StandardCharsets.UTF_8);
     return Integer.toString(
         wallet("wallet-" + number).pay(purpose, payment, receiver).number());
   }

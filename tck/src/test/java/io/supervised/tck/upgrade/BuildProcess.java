@@ -19,7 +19,7 @@ final class BuildProcess implements AutoCloseable {
 
   private static final List<Path> PREVIOUS =
       List.of(Path.of("src", "test", "previous-build"), Path.of("target", "previous-libraries"));
-  static final int PREVIOUS_LEVEL = 3;
+  static final int PREVIOUS_LEVEL = 4;
 
   /** The first port and the folder for the logs of the nodes of one cluster. */
   record Site(int port, Path logs) {}

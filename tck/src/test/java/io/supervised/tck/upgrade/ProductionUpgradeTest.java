@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * creates, wakes and deletes entities. The system property {@code upgrades} repeats it, and {@code upgrade.deadline} shortens the deadline of calls,
  * which allows for a busy machine.
  */
-@Isolated("its six nodes use CPU time for as long as other tests delay it")
+@Isolated("its nodes use CPU time for as long as other tests delay it")
 @Tag("proves:rolling-upgrade")
 @Tag("processes")
 class ProductionUpgradeTest {
@@ -77,14 +76,8 @@ class ProductionUpgradeTest {
     running.forEach(ProductionUpgradeTest::load);
     awaitLives();
 
-    List<BuildProcess> previous = List.copyOf(running);
-    for (int node = 0; node < NODES; node++) {
-      add("new-" + node);
-    }
-    previous.forEach(node -> assertThat(node.ask("drain")).isEqualTo("drained"));
-    previous.forEach(node -> removeOldest(BuildProcess::kill));
-    for (int node = NODES; node < NODES + RESTARTS; node++) {
-      removeOldest(BuildProcess::close);
+    for (int node = 0; node < NODES + RESTARTS; node++) {
+      stopOldest();
       add("new-" + node);
     }
     awaitLives();
@@ -123,10 +116,10 @@ class ProductionUpgradeTest {
   }
 
   /** A load balancer would send it no further requests. */
-  private void removeOldest(Consumer<BuildProcess> stop) {
+  private void stopOldest() {
     unload(running.element());
     BuildProcess oldest = running.remove();
-    stop.accept(oldest);
+    oldest.close();
     await().atMost(SOON).until(() -> !running.element().ask("nodes").contains(oldest.name()));
     awaitLives();
   }

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class RollingUpgradeTest {
 
   private static final String TOKEN = "only-for-the-upgrade-test";
+  private static final int OUTDATED_LEVEL = FormatGate.BASELINE - 1;
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final List<String> CHILDREN =
       IntStream.range(0, 20).mapToObj(number -> "tally-" + number).toList();
@@ -82,8 +83,8 @@ class RollingUpgradeTest {
     areSpreadOver(Set.of("third"), third);
     addsUpTo(6, third);
 
-    // The level has risen with the departure of the last old node.
-    assertThatThrownBy(() -> previous("late")).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> kept(BuildProcess.ofThePreviousBuild("late", site, OUTDATED_LEVEL)))
+        .isInstanceOf(IllegalStateException.class);
     assertThat(logs.resolve("late.log"))
         .content()
         .contains("SUPV00020", "supervised.cluster.format-level");
@@ -103,7 +104,7 @@ class RollingUpgradeTest {
       return present("fourth");
     });
     whileCalling(List.of(third, fourth), counts, () -> {
-      second.close(); // the format level rises
+      second.close();
       return present("fifth");
     });
 
@@ -151,11 +152,11 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void a_node_refuses_a_cluster_at_format_level_2_which_keeps_serving() throws IOException {
-    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", site, 2));
+  void a_node_refuses_a_cluster_below_the_baseline_which_keeps_serving() throws IOException {
+    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", site, OUTDATED_LEVEL));
     start(CHILDREN, pinned);
     addsUpTo(1, pinned);
-    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", site, 2))
+    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", site, OUTDATED_LEVEL))
         .isInstanceOf(IllegalStateException.class);
     assertThat(logs.resolve("new.log")).content().contains("SUPV01210", "SUPV00298");
     areSpreadOver(Set.of("pinned"), pinned);
@@ -256,7 +257,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void entities_are_created_found_and_deleted_through_both_versions() throws IOException {
+  void entities_are_created_found_watched_and_deleted_through_both_versions() throws IOException {
     BuildProcess old = previous("old");
     BuildProcess present = present("new");
     await()
@@ -268,8 +269,12 @@ class RollingUpgradeTest {
       BuildProcess other = order.get(1);
       allAnswer(one, "revisit ", "absent");
       allAnswer(one, "visit ", "1");
+      allAnswer(one, "expect 2 ", "waiting");
       allAnswer(other, "revisit ", "2");
+      allAnswer(one, "expected ", "2");
+      assertThat(one.ask("visited 2")).isEqualTo("20");
       awaitPassivation(one);
+      assertThat(other.ask("visited 2")).isEqualTo("20");
       assertThat(other.ask("visitors")).isEqualTo("20");
       allAnswer(other, "visit ", "3");
       allAnswer(one, "forget ", "true");
@@ -281,8 +286,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void reminders_messages_and_keys_pass_between_the_builds_until_the_level_rises()
-      throws IOException {
+  void reminders_messages_events_and_keys_pass_between_the_builds() throws IOException {
     BuildProcess old = previous("old");
     BuildProcess present = present("new");
     answers(old, "open wallet-");
@@ -294,12 +298,13 @@ class RollingUpgradeTest {
     allAnswer(present, "note y wallet-", "sent");
     booksBecome("[a, b] [a, b] [x, y]", present);
 
-    // The old node holds the level down, so it can read the pending deliveries of the new one.
+    // The old node must read the pending deliveries of the new one.
     allAnswer(present, "block wallet-", "done");
     paysOnce("c", 3, present, old);
     present.close();
     allAnswer(old, "unblock wallet-", "done");
     booksBecome("[a, b, c] [a, b, c] [x, y]", old);
+    auditsBecome("[a, b, c]", old);
     allAnswer(old, "pay b ", "2");
 
     allAnswer(old, "block wallet-", "done");
@@ -310,6 +315,7 @@ class RollingUpgradeTest {
     paysOnce("e", 5, next, next);
     allAnswer(next, "unblock wallet-", "done");
     booksBecome("[a, b, c, d, e] [a, b, c, d, e] [x, y]", next);
+    auditsBecome("[a, b, c, d, e]", next);
     allAnswer(next, "pay a ", "1");
     allAnswer(next, "pay d ", "4");
   }
@@ -352,6 +358,7 @@ class RollingUpgradeTest {
       BuildProcess next = kept(BuildProcess.ofThisBuild("next", site, FormatGate.CURRENT, store));
       allAnswer(next, "put basket-untouched-", "2");
       allAnswer(next, "put basket-", "5");
+      assertThat(next.ask("visited 1")).isEqualTo("20");
       allAnswer(next, "revisit ", "2");
       allAnswer(next, "pay a ", "1");
       allAnswer(next, "unblock wallet-", "done");
@@ -391,11 +398,13 @@ class RollingUpgradeTest {
 
       BuildProcess last = kept(BuildProcess.ofThePreviousBuild("last", site, held, here));
       allAnswer(last, "put basket-", "3");
+      assertThat(last.ask("visited 1")).isEqualTo("20");
       allAnswer(last, "revisit ", "2");
       allAnswer(last, "pay a ", "1");
       allAnswer(last, "pay b ", "2");
       allAnswer(last, "unblock wallet-", "done");
       booksBecome("[a, b] [a, b] []", last);
+      auditsBecome("[a, b]", last);
       last.close();
     }
   }
@@ -407,6 +416,10 @@ class RollingUpgradeTest {
 
   private static void booksBecome(String book, BuildProcess asked) {
     await().atMost(SOON).untilAsserted(() -> allAnswer(asked, "book wallet-", book));
+  }
+
+  private static void auditsBecome(String audits, BuildProcess asked) {
+    await().atMost(SOON).untilAsserted(() -> allAnswer(asked, "audits wallet-", audits));
   }
 
   private static void walletsAreOn(Set<String> nodes, BuildProcess asked) {

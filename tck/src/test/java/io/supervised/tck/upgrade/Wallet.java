@@ -9,18 +9,24 @@ import io.supervised.OneWay;
 import io.supervised.Receive;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.event.Durable;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** A child with reminders, reliable messages, idempotency keys and a plain class as state. It uses nothing that the previous build lacks. */
+/** A child with reminders, reliable messages, durable events, idempotency keys and a plain class as state. It uses nothing that the previous build lacks. */
 @Supervised(autoStart = false, durability = Durability.EACH_CALL)
 @DeliveryPolicy(maxAttempts = 10_000, backoff = "500ms", maxBackoff = "500ms")
 public class Wallet {
 
-  /** The argument of a keyed call. */
-  public record Payment(String purpose, List<Integer> parts) {}
+  /** The argument of a keyed call. Its last component needs an adapter. */
+  public record Payment(String purpose, List<Integer> parts, Charset encoding) {}
 
   /** Its result. */
   public record Receipt(int number) {}
@@ -31,7 +37,11 @@ public class Wallet {
   /** A reminder. */
   public record Due(String purpose) {}
 
+  /** A durable event. */
+  public record Paid(String wallet, String purpose) {}
+
   static class Book {
+    final Set<String> audits = new TreeSet<>();
     final List<String> credits = new ArrayList<>();
     final List<String> dues = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
@@ -44,6 +54,10 @@ public class Wallet {
   @Inject
   Supervisor supervisor;
 
+  @Inject
+  @Durable
+  Event<Paid> paid;
+
   @Keep
   private Book book = new Book();
 
@@ -54,6 +68,7 @@ public class Wallet {
   public Receipt pay(@IdempotencyKey String key, Payment payment, String receiver) {
     self.sendReliably(supervisor.child(Wallet.class, receiver), new Credit(payment.purpose()));
     self.remind(key, Duration.ofMillis(1), new Due(payment.purpose()));
+    paid.fire(new Paid(self.name(), payment.purpose()));
     return new Receipt(++book.payments);
   }
 
@@ -76,7 +91,16 @@ public class Wallet {
     record(book.dues, due.purpose());
   }
 
-  private void record(List<String> entries, String purpose) {
+  public void audit(String purpose) {
+    record(book.audits, purpose);
+  }
+
+  /** The payments whose events an observer has received. */
+  public String audits() {
+    return book.audits.toString();
+  }
+
+  private void record(Collection<String> entries, String purpose) {
     if (blocked) {
       throw new IllegalStateException("blocked");
     }
