@@ -156,7 +156,7 @@ public interface Child<T> {
    * @return a stage that completes with the first value that satisfies the condition
    * @throws IllegalArgumentException if the timeout is not positive, or as {@link #watch}
    * @throws OverloadedException if this node has 100,000 waits and subscriptions
-   * @throws NotExecutedException if this node is not running, or the cluster has not reached format level 4
+   * @throws NotExecutedException if this node is not running
    */
   default <R extends @Nullable Object> CompletionStage<R> await(
       Call<? super T, R, ?> read, Predicate<? super R> condition, Duration timeout) {
@@ -191,7 +191,7 @@ public interface Child<T> {
    * @return a publisher for any number of independent subscribers
    * @throws IllegalArgumentException if the lambda does not return the result of one {@link ReadOnly} method, or that method is asynchronous
    * @throws SerializationException if an argument cannot be serialized
-   * @throws NotExecutedException if this node is not running, or the cluster has not reached format level 4
+   * @throws NotExecutedException if this node is not running
    */
   default <R> Flow.Publisher<R> watch(Call<? super T, R, ?> read) {
     throw new UnsupportedOperationException("watch");

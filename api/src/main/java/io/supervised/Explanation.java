@@ -13,7 +13,7 @@ import java.util.Optional;
  *     {@link Supervised#everyNode() everyNode} child
  * @param holder the node that owns the segment; empty during a handoff or failover
  * @param candidates the eligible members that satisfy the child's constraint, preferred node first
- * @param moves up to 8 recent ownership changes that this node observed, oldest first
+ * @param moves up to 8 recent changes of the holder that this node observed, oldest first
  * @param child the status of the child; empty if it does not exist or is passivated
  * @param why a human-readable summary, whose wording may change between releases
  */
@@ -31,9 +31,9 @@ public record Explanation(
    *
    * @param name the child's name
    * @param segment its segment
-   * @param holder the owner of the segment
+   * @param holder the node that holds the segment
    * @param candidates the possible nodes, which are copied
-   * @param moves the ownership changes, which are copied
+   * @param moves the changes of the holder, which are copied
    * @param child the status of the child
    * @param why the summary
    */
@@ -43,10 +43,10 @@ public record Explanation(
   }
 
   /**
-   * A change of segment ownership.
+   * A change of a segment's holder.
    *
    * @param at when this node observed the change, by its wall clock
-   * @param to the new owner; empty if the segment had none
+   * @param to the new holder; empty if the segment had none
    */
   public record Move(Instant at, Optional<ClusterNode> to) {}
 }

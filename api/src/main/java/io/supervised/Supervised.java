@@ -264,7 +264,7 @@ public @interface Supervised {
   /**
    * When the state of a bean with {@link Keep} or {@link Stateful} is replicated.
    *
-   * <p>Default: {@link Durability#HANDOFF}. Configuration key:
+   * <p>Default: {@link Durability#HANDOFF}, or {@link Durability#EACH_CALL} if {@code supervised.data-source} is set. Configuration key:
    * {@code supervised.bean.<name>.durability}.
    *
    * @return the durability

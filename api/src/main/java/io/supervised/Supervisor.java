@@ -329,7 +329,7 @@ public interface Supervisor {
 
   /**
    * Returns the node that is responsible for a name, whether or not the child exists. This is the
-   * owner of the segment selected by the name's hash or {@link Constraint}. For an
+   * holder of the segment selected by the name's hash or {@link Constraint}. For an
    * {@link Supervised#everyNode() everyNode} child, {@code bean@node}, it is that node.
    *
    * @param name the child's name

@@ -33,9 +33,8 @@ import java.lang.annotation.Target;
  * </ul>
  *
  * <p>{@code fire} throws {@link IllegalStateException} outside a child or if this node has no matching observer,
- * {@link io.supervised.SerializationException} if the event violates the rules for values, {@link io.supervised.OutboxFullException} if the child
- * has too many undelivered events, and {@link io.supervised.SupervisedException} until the cluster has reached format level 4. {@code fireAsync}
- * fails.
+ * {@link io.supervised.SerializationException} if the event violates the rules for values, and {@link io.supervised.OutboxFullException} if the
+ * child has too many undelivered events. {@code fireAsync} fails.
  *
  * <p>The deployment fails if an observer is asynchronous, transactional ({@code during}), conditional or {@link ClusterWide}, has an
  * {@code EventMetadata} parameter or a type variable, or belongs to a bean with a passivating scope.

@@ -16,8 +16,8 @@ public interface DurableLog extends BasicLogger {
   @Message(
       id = 7830,
       value =
-          "The @Durable observer of %s in %s would not receive every event. Use a plain @Observes without @ClusterWide, an EventMetadata"
-              + " parameter or a type variable, in a bean that is not bound to a session. An EventDelivery parameter describes the event")
+          "The @Durable observer of %s in %s would not receive every event. Use @Observes @Durable without during, notifyObserver, @ClusterWide,"
+              + " an EventMetadata parameter or a type variable, in a bean that is not bound to a session. An EventDelivery parameter describes the event")
   String unsuitableDurableObserver(String type, String bean);
 
   @Message(
