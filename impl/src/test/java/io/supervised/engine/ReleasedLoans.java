@@ -12,7 +12,7 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Reminder;
 import io.supervised.SupervisedEntity;
-import io.supervised.engine.child.DurableObservers;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.child.ledger.CronSyntax;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.event.EventDelivery;
