@@ -17,7 +17,6 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.query.Query;
 import io.supervised.engine.node.query.QuerySource;
-import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.directory.BeanChildren;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import java.io.InvalidObjectException;
@@ -59,13 +58,10 @@ record ScopedEntities<T>(
     return exists(child.fullName()) ? Optional.of(child.existingOnly().proxy()) : Optional.empty();
   }
 
-  /** Only the holder of a name knows of a creation or deletion in flight. The holders of the previous release cannot be asked. */
+  /** Only the holder of a name knows of a creation or deletion in flight. */
   private boolean exists(String name) {
     BlockingGuard.check("ifExists");
     Node node = node();
-    if (!node.directory().formats().allows(Registrar.LOOKUP_LEVEL)) {
-      return read(children -> children.contains(name));
-    }
     return node.operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline)
         .findBean(name)
         .filter(childrenOn(node)::isBean)

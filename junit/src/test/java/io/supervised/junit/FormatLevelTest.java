@@ -1,15 +1,16 @@
 package io.supervised.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Child;
 import io.supervised.junit.DurableEventsTest.History;
 import io.supervised.junit.DurableEventsTest.Parcel;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Features that a node of the previous release would not understand. */
+/** A configuration that still holds the cluster at an obsolete format level. */
 @Tag("nodes")
 @SupervisedCluster(
     nodes = 1,
@@ -23,11 +24,13 @@ import org.junit.jupiter.api.Test;
 class FormatLevelTest {
 
   @Test
-  void watches_and_durable_events_are_refused_below_level_4(TestCluster cluster) {
+  void the_features_of_level_4_work_with_a_configured_level_of_3(TestCluster cluster) {
     Child<Parcel> parcel = cluster.node(0).supervisor().entities(Parcel.class).child("early");
 
-    assertThatThrownBy(() -> parcel.watch(Parcel::scans)).hasMessageContaining("SUPV07802");
-    assertThatThrownBy(() -> parcel.run(Parcel::scan)).hasMessageContaining("SUPV07822");
-    assertThat(parcel.proxy().scans()).isZero();
+    CompletionStage<Integer> scanned =
+        parcel.await(Parcel::scans, scans -> scans > 0, Duration.ofMinutes(1));
+    parcel.run(Parcel::scan); // fires a durable event
+
+    assertThat(scanned).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
   }
 }

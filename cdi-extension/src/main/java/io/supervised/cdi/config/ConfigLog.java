@@ -50,7 +50,7 @@ interface ConfigLog extends BasicLogger {
       id = 1210,
       value =
           "%1$s = %2$d is obsolete. The node announces level %3$d instead, writes the formats of that level, and does not join"
-              + " members of a lower level. Set %3$d to keep a rollback to the previous release possible, or remove the key")
+              + " members of a lower level. Remove the key")
   void obsoleteLevel(String key, int configured, int announced);
 
   @LogMessage(level = Logger.Level.WARN)

@@ -479,8 +479,6 @@ public final class CallRouter {
         .isPresent();
     if (query.ignoresResult() || plan.returnsStage() || !readOnly) {
       throw WatchLog.LOG.notWatchable(method.getName());
-    } else if (!local.children().host().orElseThrow().rollout().allows(Watches.LEVEL)) {
-      throw WatchLog.LOG.beforeUpgrade(child);
     }
     local.chains().awaitOutputGate();
     @Nullable

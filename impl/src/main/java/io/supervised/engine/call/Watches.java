@@ -19,9 +19,6 @@ public final class Watches {
   /** The interval at which {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** The format level of watches. */
-  static final int LEVEL = 4;
-
   static final int MAX_WATCHES = 100_000;
 
   final ChildLocations cluster;

@@ -35,6 +35,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.infinispan.Cache;
 import org.infinispan.distribution.ch.ConsistentHash;
 import org.infinispan.distribution.ch.impl.DefaultConsistentHash;
@@ -205,11 +206,15 @@ public final class Cluster {
   /**
    * Starts the replicated data, and begins to report changes of the consistent hash.
    *
+   * @param withoutObservers the addresses of the members that observe no entries
    * @param senders runs tasks that may block on another node
    * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
   public ImportTarget startData(
-      ClusterEvents events, DirectWrites.Members members, Scheduler scheduler, Executor senders) {
+      ClusterEvents events,
+      Supplier<Set<UUID>> withoutObservers,
+      Scheduler scheduler,
+      Executor senders) {
     grid().decideRejoinsBy(events::verdict);
     FallbackCounter repeated = new FallbackCounter(RegistryLog.REPLICA_LOG::directWritesRepeated);
     DirectWrites direct = grid()
@@ -217,7 +222,7 @@ public final class Cluster {
         .openFrames(
             "/states",
             frames -> new DirectWrites(
-                gridAddress(), members, frames, scheduler, senders, repeated::count));
+                gridAddress(), withoutObservers, frames, scheduler, senders, repeated::count));
     directWrites = Optional.of(direct);
     try {
       return startCache(events, direct, senders);

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class Codec {
 
   private final CodecContext context;
-  private final FormatGate formats;
   private final @Nullable Function<StateSerialization, FieldFormat> byField;
   private final Codec serializing;
   private final int maxBytes;
@@ -56,26 +55,20 @@ public final class Codec {
       ClassLoader loader,
       int maxBytes,
       References references) {
-    this(
-        CodecContext.of(allowed, adapters, references, loader),
-        maxBytes,
-        () -> FormatGate.CURRENT,
-        null);
+    this(CodecContext.of(allowed, adapters, references, loader), maxBytes, null);
   }
 
   private Codec(
       CodecContext context,
       int maxBytes,
-      FormatGate formats,
       @Nullable Function<StateSerialization, FieldFormat> byField) {
     if (maxBytes < 1) {
       throw new IllegalArgumentException("maxBytes must be positive, but is " + maxBytes);
     }
-    this.formats = formats;
     this.byField = byField;
     this.maxBytes = maxBytes;
     this.context = context;
-    this.serializing = byField == null ? this : new Codec(context, maxBytes, formats, null);
+    this.serializing = byField == null ? this : new Codec(context, maxBytes, null);
     FieldFormat fields =
         byField == null ? null : byField.apply(new StateSerialization(serializing));
     this.immutability = new ImmutabilityCheck(context, maxBytes / SHARED_STRING_LIMIT_DIVISOR);
@@ -92,10 +85,6 @@ public final class Codec {
     return context;
   }
 
-  public FormatGate formats() {
-    return formats;
-  }
-
   /** The same codec with Java serialization alone. */
   Codec serializing() {
     return serializing;
@@ -103,7 +92,7 @@ public final class Codec {
 
   /** The same codec for a node, which writes only what the cluster's format level permits, and objects by field where it can. */
   public Codec with(FormatGate gate, Function<StateSerialization, FieldFormat> format) {
-    return new Codec(context.with(gate), maxBytes, gate, format);
+    return new Codec(context.with(gate), maxBytes, format);
   }
 
   /** Whether the objects of a class are written through an adapter. */
@@ -117,7 +106,7 @@ public final class Codec {
 
   /** The same codec with another size limit. */
   public Codec withMaxBytes(int maxBytes) {
-    return new Codec(context, maxBytes, formats, byField);
+    return new Codec(context, maxBytes, byField);
   }
 
   /**

@@ -130,13 +130,6 @@ public interface EvolutionLog extends BasicLogger {
   String changedComponent(String record, String component);
 
   @Message(
-      id = 7303,
-      value =
-          "%s cannot be serialized yet: the adapter for %s needs format level 4. Upgrade all nodes before you use this class")
-  SerializationException adapterTooEarly(
-      @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Cause Throwable cause);
-
-  @Message(
       id = 7304,
       value = "The value adapters %s and %s both adapt %s. Remove one, or make it an alternative")
   String sameAdaptedType(String one, String other, String type);

@@ -15,7 +15,6 @@ import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.node.recovery.TableReload;
 import io.supervised.engine.registry.ReplicaGuard;
-import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
@@ -153,10 +152,7 @@ final class RegistryStartup {
         "receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
       ImportTarget data = cluster.startData(
-          events,
-          new DirectWrites.Members(parts.formats, this::withoutObservers),
-          parts.lifecycle.timer,
-          parts.threads.senders());
+          events, this::withoutObservers, parts.lifecycle.timer, parts.threads.senders());
       map = data;
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, cluster.commitTargets(), parts.segments.writes());

@@ -47,17 +47,14 @@ public final class Committer implements AutoCloseable {
   /**
    * Commits an entry, unless it is a placeholder for an unreadable one. For the holder, which must pass the entries of a child in order. A write
    * does not overtake a queued entry of its child.
-   *
-   * @param isNext whether it is a state whose previous version this node has written while the child has been running. That write has waited for any
-   *     removal of the key by a node of the previous release.
    */
-  public void commit(String key, ChildEntry entry, boolean isNext) {
+  public void commit(String key, ChildEntry entry) {
     if (entry.isUnreadable()) {
       return;
     }
     Destination opened = destination;
     if (opened == null
-        || !(isNext || opened.targets().owners().covers(key))
+        || !opened.targets().owners().covers(key)
         || grid.isWriting(RegistryKey.childOf(key))) {
       grid.put(key, entry);
       return;

@@ -39,7 +39,7 @@ public final class EntryCodec {
   private static final int SAVED_STATE = 5;
   private static final int MOVED = 6;
 
-  /** Precedes the desired state, with the fields of {@link SupervisionHistory#LEVEL}. A passivated child has no room for them at its end. */
+  /** Precedes the desired state, with the last use and the earlier terminations. A passivated child has no room for them at its end. */
   private static final int EXTENDED = 7;
 
   /** Room for an entry without its state, so that the state is copied into the buffer only once. */

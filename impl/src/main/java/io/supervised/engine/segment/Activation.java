@@ -290,7 +290,7 @@ public final class Activation {
 
   /** The next write of the entry records the state, so that it costs no write of its own. */
   private CompletionStage<WriteOutcome> notingState(CompletionStage<WriteOutcome> write) {
-    if (record.hasState() || !context.storage().recordsStates()) {
+    if (record.hasState() || !context.storage().isArchived()) {
       return write;
     }
     UUID owner = startId;

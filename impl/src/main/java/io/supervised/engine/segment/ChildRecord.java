@@ -139,7 +139,7 @@ final class ChildRecord {
 
   /** Whether a strict store has acknowledged a state, so that a missing row is a loss. */
   boolean hasState() {
-    return hasState && context.storage().recordsStates();
+    return hasState && context.storage().isArchived();
   }
 
   void stateStored() {
@@ -159,11 +159,9 @@ final class ChildRecord {
         .findAny();
   }
 
-  /** Covers the uses of the next period; false if the entry has no place for that. */
+  /** Covers the uses of the next period; false if the last use of this child is not tracked. */
   boolean beginUsePeriod() {
-    usedUntil = context.node().formats().allows(SupervisionHistory.LEVEL)
-        ? endOfUsePeriod().orElse(EntityFacts.UNTRACKED)
-        : EntityFacts.UNTRACKED;
+    usedUntil = endOfUsePeriod().orElse(EntityFacts.UNTRACKED);
     return usedUntil != EntityFacts.UNTRACKED;
   }
 

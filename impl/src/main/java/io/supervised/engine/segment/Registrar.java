@@ -22,9 +22,6 @@ import java.util.concurrent.CompletionStage;
 @ByReference // arguments and results are never modified
 public interface Registrar {
 
-  /** The format level of {@link #find}, {@link #select} and {@link #terminateAgain}. */
-  int LOOKUP_LEVEL = 4;
-
   /** The names of the frequent requests whose arguments and replies are so small that any thread may handle them. */
   Set<String> BRIEF = Set.of("terminate", "find");
 

@@ -5,7 +5,6 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.history.RecentTerminations;
-import io.supervised.engine.registry.history.SupervisionHistory;
 import java.util.concurrent.CompletionStage;
 
 /** The services that a {@link SegmentSupervisor} needs from the rest of the node. */
@@ -38,7 +37,6 @@ public record SegmentContext(
     RecentTerminations earlier = replaced.history().entity().terminations().at(now);
     return replaced.desired() instanceof DesiredState.Ended ended
             && !ended.operation().equals(DesiredState.NO_OPERATION)
-            && node.formats().allows(SupervisionHistory.LEVEL)
         ? earlier.with(new RecentTerminations.Termination(
             ended.operation(), now + node.tombstoneRetention().toMillis()))
         : earlier;

@@ -1,7 +1,6 @@
 package io.supervised.engine.segment;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -21,11 +20,6 @@ public interface SegmentEnvironment {
 
   /** The backoff for restarts. */
   RestartBackoff backoff();
-
-  /** The formats that all members can read. */
-  default FormatGate formats() {
-    return () -> FormatGate.CURRENT;
-  }
 
   /** A random number from 0 to 1. */
   double random();

@@ -80,7 +80,7 @@ record SegmentRestore(SegmentSupervisor segment) {
         before.groupStatus(),
         moveHistory(order, before.moveHistory(), now),
         EntityFacts.inactive(
-            child.readState().isPresent() && segment.context().storage().recordsStates(),
+            child.readState().isPresent() && segment.context().storage().isArchived(),
             known == null ? RecentTerminations.NONE : segment.context().terminationsAfter(known)));
     return segment.importEntry(
         child.name(), new ChildEntry(inactive(child), now, now, null, history));

@@ -66,12 +66,10 @@ public interface SegmentStorage {
     return false;
   }
 
-  /** Whether the entries of the segment record that their children have a state. */
-  default boolean recordsStates() {
-    return false;
-  }
-
-  /** Whether a database has every acknowledged write of the segment, and may have the only copy of its passivated children. */
+  /**
+   * Whether a database has every acknowledged write of the segment, and may have the only copy of its passivated children. The entries then record
+   * whether their children have a state.
+   */
   default boolean isArchived() {
     return false;
   }

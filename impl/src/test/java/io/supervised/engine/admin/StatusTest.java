@@ -116,34 +116,37 @@ class StatusTest {
 
   @Test
   void the_format_level_is_shown_and_its_rise_is_logged() {
-    int older = FormatGate.CURRENT - 1;
+    int newer = FormatGate.CURRENT + 1;
     LogCapture log = new LogCapture();
     try (TestNodes nodes = new TestNodes("format-status-test")) {
       OwnershipOptions usual = OwnershipOptions.defaults();
-      OwnershipOptions held = new OwnershipOptions(
+      OwnershipOptions next = new OwnershipOptions(
           usual.lease(),
           usual.quorum(),
           usual.trustsRefusals(),
           usual.available(),
           usual.tieBreaker(),
           usual.waitForSilent(),
-          older);
-      ClusterSupervisor old = nodes.start(nodes.configuration().with(held).named("old"));
-      ClusterSupervisor node = nodes.start(
-          new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false),
-          "new");
+          newer);
+      ClusterSupervisor old = nodes.start(nodes.configuration().named("old"));
+      ClusterSupervisor node = nodes.start(nodes
+          .configuration()
+          .with(next)
+          .with(new AdminOptions(
+              TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false))
+          .named("new"));
 
       assertThat(List.of(command(node, "status"), command(node, "nodes")))
           .allSatisfy(report -> assertThat(report)
-              .contains("\"formatLevel\":" + older + ",")
-              .containsPattern("\"node\":\"old\"[^}]*\"formatLevel\":" + older)
-              .containsPattern("\"node\":\"new\"[^}]*\"formatLevel\":" + FormatGate.CURRENT));
+              .contains("\"formatLevel\":" + FormatGate.CURRENT + ",")
+              .containsPattern("\"node\":\"old\"[^}]*\"formatLevel\":" + FormatGate.CURRENT)
+              .containsPattern("\"node\":\"new\"[^}]*\"formatLevel\":" + newer));
       assertThat(log.with("SUPV07210")).isEmpty();
 
       old.close();
 
       await().atMost(SOON).until(() -> !log.with("SUPV07210").isEmpty());
-      assertThat(command(node, "status")).contains("\"formatLevel\":" + FormatGate.CURRENT + ",");
+      assertThat(command(node, "status")).contains("\"formatLevel\":" + newer + ",");
     } finally {
       log.close();
     }

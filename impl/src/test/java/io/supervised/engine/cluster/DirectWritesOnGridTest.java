@@ -87,7 +87,7 @@ class DirectWritesOnGridTest {
             "/states",
             frames -> new DirectWrites(
                 grid.member().data(),
-                new DirectWrites.Members(() -> DirectWrites.ENTRY_LEVEL, Set::of),
+                Set::of,
                 frames,
                 (millis, task) -> {},
                 Runnable::run,

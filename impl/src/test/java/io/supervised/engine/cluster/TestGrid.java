@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
@@ -123,7 +122,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   static DirectWrites refusedWrites() {
     return new DirectWrites(
         UUID.randomUUID(),
-        new DirectWrites.Members(() -> FormatGate.BASELINE, Set::of),
+        Set::of,
         (to, frame) -> false,
         (millis, task) -> {},
         Runnable::run,

@@ -55,18 +55,18 @@ class ChildRegistryTest {
   void a_direct_write_does_not_overtake_the_queued_entry_of_its_child() {
     registry.open(map, map.targets(), listener);
     map.failures.set(Integer.MAX_VALUE);
-    registry.committer().commit("x", ended(1, 1), false);
+    registry.committer().commit("x", ended(1, 1));
     List<String> direct = new CopyOnWriteArrayList<>();
     map.direct = direct;
 
-    registry.committer().commit(RegistryKey.stateOf("x"), TestEntries.savedState(1, 1), true);
-    registry.committer().commit("y", started(1, 1), false);
+    registry.committer().commit(RegistryKey.stateOf("x"), TestEntries.savedState(1, 1));
+    registry.committer().commit("y", started(1, 1));
 
     assertThat(direct).containsExactly("y");
     map.failures.set(0);
     await().atMost(SOON).until(() -> map.entries.size() == 3);
     await().atMost(SOON).until(() -> {
-      registry.committer().commit("x", started(2, 2), false);
+      registry.committer().commit("x", started(2, 2));
       return direct.contains("x");
     });
   }

@@ -32,7 +32,7 @@ class CommitterTest {
         map,
         new CommitTargets((key, entry, outcome) -> sent.add(outcome), () -> strict, map::view),
         listener);
-    committer.commit("x", TestEntries.started(1, 1), false);
+    committer.commit("x", TestEntries.started(1, 1));
   }
 
   @AfterEach

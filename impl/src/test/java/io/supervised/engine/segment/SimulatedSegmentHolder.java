@@ -278,7 +278,7 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   private final class StateWriteContext implements PendingStateWrites.WriteContext {
 
     @Override
-    public void put(String child, ChildEntry state, boolean isNext) {
+    public void put(String child, ChildEntry state) {
       writeLater(
           () -> simulation.stateWritten(segment, state),
           after -> states.written(child, state.written(), GRID, after));

@@ -167,9 +167,6 @@ final class ChildLedger {
           DeliveryRules.checkName(
               "The time zone of a reminder", zone == null ? null : zone.getId()));
       Instant first = Instant.ofEpochMilli(rule.nextAfter(child.now().toEpochMilli()));
-      if (!host.rollout().allows(CronRule.LEVEL)) {
-        throw LedgerLog.LOG.cronBeforeUpgrade(checked);
-      }
       return reminder(new Route.ToSelf(checked, 0, rule), first, false, message);
     });
   }
@@ -232,9 +229,6 @@ final class ChildLedger {
       List<String> further =
           tags.stream().filter(tag -> !implied.contains(tag)).sorted().toList();
       var unused = observers.of(event, further);
-      if (!host.rollout().allows(Route.ToObservers.LEVEL)) {
-        throw LedgerLog.LOG.eventBeforeUpgrade(event.getClass().getName());
-      }
       UnaryOperator<Ledger> enqueue = outgoing(new Route.ToObservers(further), event);
       return ledger -> {
         child.life().checkAcceptsEvents();

@@ -16,9 +16,6 @@ import java.util.ServiceLoader;
  */
 public record CronRule(String expression, String zone) {
 
-  /** The format level of a reminder with a rule. */
-  public static final int LEVEL = 4;
-
   private static final Optional<CronSyntax> SYNTAX =
       ServiceLoader.load(CronSyntax.class, CronSyntax.class.getClassLoader()).findFirst();
 

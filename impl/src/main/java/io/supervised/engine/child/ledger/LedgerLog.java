@@ -60,13 +60,6 @@ public interface LedgerLog extends BasicLogger {
   SupervisedException noCronLibrary(String expression);
 
   @Message(
-      id = 7422,
-      value =
-          "Reminder '%s' cannot repeat by a cron expression before the cluster has reached format"
-              + " level 4. Finish the upgrade of all nodes, and then set it again")
-  SupervisedException cronBeforeUpgrade(String name);
-
-  @Message(
       id = 7423,
       value = "Reminder '%s' has the first time %s. Use a time from 1970 to 1,000 years ahead")
   IllegalArgumentException invalidFirstTime(String name, String value);
@@ -361,10 +354,4 @@ public interface LedgerLog extends BasicLogger {
       value =
           "The @Durable event %s was not fired by a child, so there is no state to commit it with. Fire it in a supervised bean")
   IllegalStateException eventOutsideChild(String type);
-
-  @Message(
-      id = 7822,
-      value = "The @Durable event %s cannot be fired before the cluster has reached format level 4."
-          + " Finish the upgrade of all nodes, and then repeat the call")
-  SupervisedException eventBeforeUpgrade(String type);
 }

@@ -80,9 +80,6 @@ public sealed interface Route {
 
     /** The receiver of all events, so that they share one queue. No child can have this name. */
     public static final String RECEIVER = "(observers)";
-
-    /** The format level of this route. */
-    public static final int LEVEL = 4;
   }
 
   /** A child reference that can receive reliable messages. */

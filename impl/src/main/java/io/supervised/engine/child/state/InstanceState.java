@@ -83,10 +83,8 @@ public final class InstanceState {
       return Snapshot.NONE;
     }
     @Nullable Object[] fields = values == null ? new Object[1] : values;
-    OwnInstance own = new OwnInstance(
-        subject,
-        rules.form() instanceof StatefulForm ? fields[0] : null,
-        codec.formats().allows(OwnInstance.LEVEL));
+    OwnInstance own =
+        new OwnInstance(subject, rules.form() instanceof StatefulForm ? fields[0] : null);
     return new Snapshot(rules.version(), own.during(() -> encoder().encode(root, fields, codec)));
   }
 
@@ -102,7 +100,7 @@ public final class InstanceState {
     // A rollback must also reset the fields that the old version lacks.
     Snapshot source =
         before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
-    StateDecoder.Decoded decoded = new OwnInstance(subject, null, false)
+    StateDecoder.Decoded decoded = new OwnInstance(subject, null)
         .during(() -> decode(child, source, codec, field -> rules.form().field(subject, field)));
     rules.reportUnknown(child, decoded.unknownFields());
     StateEncoder restored = new StateEncoder(rules.schema(), decoded);

@@ -10,14 +10,11 @@ import org.jspecify.annotations.Nullable;
  * that place, because a child cannot call itself.
  *
  * @param snapshot what a {@link io.supervised.Stateful} bean has returned, if that is being encoded
- * @param markable whether all members can read {@link #NAME}
  */
-public record OwnInstance(StateOwner owner, @Nullable Object snapshot, boolean markable) {
+public record OwnInstance(StateOwner owner, @Nullable Object snapshot) {
 
   /** Takes the place of the child's name in a stored reference to the state's own instance. No child has this name. */
   public static final String NAME = "";
-
-  static final int LEVEL = 4;
 
   private static final ThreadLocal<@Nullable OwnInstance> CURRENT = new ThreadLocal<>();
 
@@ -46,7 +43,7 @@ public record OwnInstance(StateOwner owner, @Nullable Object snapshot, boolean m
    * fields on which that hash code may depend.
    */
   public boolean isMarked(Object instance) {
-    return markable && instance == owner.target() && !overridesHashCode(instance.getClass());
+    return instance == owner.target() && !overridesHashCode(instance.getClass());
   }
 
   private static boolean overridesHashCode(Class<?> type) {

@@ -37,13 +37,6 @@ public interface WatchLog extends BasicLogger {
   IllegalArgumentException uncommittedState(String child);
 
   @Message(
-      id = 7802,
-      value =
-          "Child '%s' cannot be awaited or watched before the cluster has reached format level 4."
-              + " Finish the upgrade of all nodes, and then try again")
-  NotExecutedException beforeUpgrade(String child);
-
-  @Message(
       id = 7803,
       value =
           "Child '%s' cannot be awaited or watched, because this node already has %d waits and subscriptions."

@@ -61,12 +61,6 @@ public interface QueryLog extends BasicLogger {
   IllegalStateException rowRefused(String row, String id, String reason, @Cause Throwable cause);
 
   @Message(
-      id = 7709,
-      value =
-          "Cannot query the entities '%s' while a node runs a release of Supervised without queries. Complete the upgrade")
-  NotExecutedException tooEarly(String prefix);
-
-  @Message(
       id = 7710,
       value =
           "The query of the entities '%s' has not reached all of their data within %s. Repeat it when the cluster is stable")

@@ -36,7 +36,7 @@ public interface CodecMessages {
       value =
           "Java serialization applies here, because the object is part of an exception, a holder of the JDK or a class with its own"
               + " serial form. Implement Serializable in the class and all its superclasses, use a record, or move the object out of"
-              + " that class. A class without any serializable part is accepted here from format level 4")
+              + " that class. A class without any serializable part is accepted here")
   String insideSerialForm();
 
   @Message(

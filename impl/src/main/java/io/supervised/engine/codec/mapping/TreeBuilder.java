@@ -195,17 +195,9 @@ public final class TreeBuilder {
       return fields(child, schema.model(child.getClass()), path);
     }
     Adapter adapter = serialization.adapters().of(object.getClass());
-    if (adapter == null) {
-      return unadapted(object, path);
-    } else if (serialization.adapts()) {
-      return adapted(object, adapter, path);
-    }
-    try {
-      return unadapted(object, path);
-    } catch (SerializationException refused) {
-      throw EvolutionLog.LOG.adapterTooEarly(
-          object.getClass().getTypeName(), path.toString(), refused);
-    }
+    return adapter != null && serialization.adapts()
+        ? adapted(object, adapter, path)
+        : unadapted(object, path);
   }
 
   private TreeNode adapted(Object object, Adapter adapter, FieldPath path) {

@@ -5,7 +5,6 @@ import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.IndexedFields;
 import io.supervised.engine.codec.index.Condition;
-import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.index.Selection.Order;
 import io.supervised.engine.codec.index.Selection.Window;
@@ -13,7 +12,6 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.query.IndexTable;
-import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.hosting.StoredEntities;
 import java.time.Duration;
@@ -51,8 +49,6 @@ public record QuerySource(
         .filter(index -> index.covers(prefix));
     if (table.isPresent()) {
       return TableScan.run(selection, table.get(), new StoredEntities(parts.segments), limit);
-    } else if (!running.directory().formats().allows(Registrar.LOOKUP_LEVEL)) {
-      throw QueryLog.LOG.tooEarly(prefix);
     }
     return new HolderScan(selection, parts.registrars)
         .run(parts.configuration.cluster().segments(), limit);

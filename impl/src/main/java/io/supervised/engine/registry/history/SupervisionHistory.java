@@ -20,12 +20,6 @@ public record SupervisionHistory(
     MoveHistory moveHistory,
     EntityFacts entity) {
 
-  /** The format level of {@link EntityFacts#terminations} and {@link EntityFacts#usedUntil}. */
-  public static final int LEVEL = 4;
-
-  /** The format level from which entries record {@link EntityFacts#hasState}. */
-  public static final int STATE_LEVEL = 4;
-
   public static final SupervisionHistory NONE =
       new SupervisionHistory(List.of(), Map.of(), GroupStatus.NONE);
 

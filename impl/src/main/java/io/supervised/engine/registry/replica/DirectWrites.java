@@ -2,7 +2,6 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
@@ -41,9 +40,6 @@ import org.jspecify.annotations.Nullable;
  * confirmation of every owner, the holder repeats a write through the data grid. Thread-safe; no method blocks.
  */
 public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Receiver {
-  /** The format level from which entries and removals are sent too. Until then, the data grid removes keys. */
-  public static final int ENTRY_LEVEL = 4;
-
   /** A smaller state is sent as quickly as its delta. */
   private static final int MIN_DELTA_BYTES = 4_096;
 
@@ -92,15 +88,8 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
    */
   public record Topology(long id, List<UUID> nodes, Function<String, List<UUID>> owners) {}
 
-  /**
-   * What the members have announced.
-   *
-   * @param withoutObservers the addresses of the members that observe no entries; any other node of the data grid is notified of them
-   */
-  public record Members(FormatGate formats, Supplier<Set<UUID>> withoutObservers) {}
-
   private final UUID self;
-  private final Members members;
+  private final Supplier<Set<UUID>> withoutObservers;
   private final Scheduler scheduler;
   private final List<ReplicatedMap.Observer> observers = new CopyOnWriteArrayList<>();
   private final Function<UUID, SendQueue> newQueue;
@@ -122,18 +111,19 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
    * Refuses all writes until {@link #attach}.
    *
    * @param self this node's address in the data grid
+   * @param withoutObservers the addresses of the members that observe no entries; any other node of the data grid is notified of them
    * @param senders runs tasks that may block on another node
    * @param unconfirmed runs for each write that ends without a confirmation
    */
   public DirectWrites(
       UUID self,
-      Members members,
+      Supplier<Set<UUID>> withoutObservers,
       FrameChannel channel,
       Scheduler scheduler,
       Executor senders,
       Runnable unconfirmed) {
     this.self = self;
-    this.members = members;
+    this.withoutObservers = withoutObservers;
     this.unconfirmed = unconfirmed;
     this.scheduler = scheduler;
     this.newQueue = to -> new SendQueue(channel, senders, to);
@@ -150,7 +140,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   @Override
   public boolean covers(String key) {
-    return !RegistryKey.isInternal(key) && members.formats().allows(ENTRY_LEVEL);
+    return !RegistryKey.isInternal(key);
   }
 
   /** Confirms no further write, so that the entries that this node hands off include all confirmed ones. */
@@ -216,7 +206,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     if (owners.size() == topology.nodes().size()) {
       return List.of();
     }
-    Set<UUID> skipped = members.withoutObservers().get();
+    Set<UUID> skipped = withoutObservers.get();
     return topology.nodes().stream()
         .filter(node -> !owners.contains(node) && !skipped.contains(node))
         .toList();

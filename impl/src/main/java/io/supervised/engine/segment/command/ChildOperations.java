@@ -196,9 +196,8 @@ public record ChildOperations(
     }
     StopCommand command =
         (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
-    StopCommand repetition = context.directory().formats().allows(Registrar.LOOKUP_LEVEL)
-        ? (registrar, operation, stopped) -> registrar.terminateAgain(child, operation, stopped)
-        : command;
+    StopCommand repetition =
+        (registrar, operation, stopped) -> registrar.terminateAgain(child, operation, stopped);
     Kind outcome = ask(describeTermination(child), child, command, repetition).kind();
     if (outcome == Kind.CONFLICT) {
       throw OperationLog.LOG.terminationForgotten(child);
@@ -207,7 +206,7 @@ public record ChildOperations(
   }
 
   /**
-   * Asks the holder of a name for the bean of its child; empty if there is no child. Requires {@link Registrar#LOOKUP_LEVEL}.
+   * Asks the holder of a name for the bean of its child; empty if there is no child.
    *
    * @throws io.supervised.NotExecutedException if the holder does not answer in time
    */

@@ -28,10 +28,6 @@ public final class BeanChildren {
     this.prefix = prefix;
   }
 
-  public boolean contains(String name) {
-    return registry.locate(name).entry().filter(this::isOfBean).isPresent();
-  }
-
   /** Whether an entry with this name of a bean belongs to one of these children. */
   public boolean isBean(String bean) {
     return beanNames.contains(bean);

@@ -7,7 +7,6 @@ import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Responsibility;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -171,11 +170,6 @@ public final class Directory {
   public Optional<Responsibility> responsibleFor(String name) {
     boolean authoritative = hasQuorum();
     return nodeFor(name).map(node -> new Responsibility(node, authoritative && hasQuorum()));
-  }
-
-  /** The formats that all members can read. */
-  public FormatGate formats() {
-    return host.rollout();
   }
 
   public boolean hasQuorum() {

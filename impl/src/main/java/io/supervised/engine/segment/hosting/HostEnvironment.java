@@ -1,7 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.member.Member;
@@ -91,11 +90,6 @@ final class HostEnvironment implements SegmentEnvironment {
   @Override
   public long expiryClock() {
     return host.children().deliveries().clock().millis();
-  }
-
-  @Override
-  public FormatGate formats() {
-    return host.children().rollout();
   }
 
   @Override

@@ -23,12 +23,8 @@ public final class PendingStateWrites {
   /** The services needed from the rest of the node. No method blocks. */
   public interface WriteContext {
 
-    /**
-     * Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}.
-     *
-     * @param isNext whether a state of the child has been acknowledged since it started
-     */
-    void put(String child, ChildEntry state, boolean isNext);
+    /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
+    void put(String child, ChildEntry state);
 
     /** Runs a task after a short delay. */
     void later(Runnable retry);
@@ -44,9 +40,6 @@ public final class PendingStateWrites {
   private final WriteContext context;
   private final InFlightWrites writes = new InFlightWrites();
   private final Map<String, List<Waiter>> waiting = new HashMap<>();
-
-  /** For each running child, whether one of its states has been acknowledged since it started. */
-  private final Map<String, Boolean> established = new HashMap<>();
 
   private boolean retired;
 
@@ -65,14 +58,6 @@ public final class PendingStateWrites {
     return writes.isEmpty();
   }
 
-  void onChildStarted(String child) {
-    established.put(child, false);
-  }
-
-  void onChildStopped(String child) {
-    established.remove(child);
-  }
-
   /** Called when this node holds the segment under another grant, to which all further outcomes are reported. */
   void retire() {
     retired = true;
@@ -89,19 +74,15 @@ public final class PendingStateWrites {
   public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
     writes.add(child, state);
     if (!context.mayWait()) {
-      put(child, state);
+      context.put(child, state);
       return WriteOutcome.LEASE_LOST.completed();
     }
     CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
     waiting
         .computeIfAbsent(child, none -> new ArrayList<>(1))
         .add(new Waiter(state.written(), outcome));
-    put(child, state);
+    context.put(child, state);
     return outcome;
-  }
-
-  private void put(String child, ChildEntry state) {
-    context.put(child, state, established.getOrDefault(child, false));
   }
 
   /** Completes with whether all writes that callers are waiting for now have succeeded. */
@@ -127,14 +108,13 @@ public final class PendingStateWrites {
 
   private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
     if (toAll) {
-      established.replace(child, true);
       answer(child, version, outcome);
       writes.done(child, version);
     } else if (!context.mayWrite()) {
       answer(child, version, WriteOutcome.LEASE_LOST); // callers must not wait for a lease
       writes.done(child, version);
     } else if (writes.isSettledBy(child, version)) {
-      context.later(() -> writes.of(child).ifPresent(last -> put(child, last)));
+      context.later(() -> writes.of(child).ifPresent(last -> context.put(child, last)));
     }
   }
 

@@ -15,7 +15,6 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.registry.history.SupervisionHistory;
 import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.InFlightWrites;
 import io.supervised.engine.segment.Registrar.Kind;
@@ -322,11 +321,6 @@ final class RegistryStorage implements SegmentStorage {
   }
 
   @Override
-  public boolean recordsStates() {
-    return isArchived() && host.children().rollout().allows(SupervisionHistory.STATE_LEVEL);
-  }
-
-  @Override
   public boolean isSettled(String name) {
     assert host.threads().isCurrent();
     return reads == 0 && writes.of(name).isEmpty();
@@ -346,7 +340,7 @@ final class RegistryStorage implements SegmentStorage {
     segment.passivation.written(child, entry);
     host.groups().onEntry(child, entry);
     host.reader().learn(number, child, entry);
-    host.registry().committer().commit(host.reader().key(number, child), entry, false);
+    host.registry().committer().commit(host.reader().key(number, child), entry);
   }
 
   @Override

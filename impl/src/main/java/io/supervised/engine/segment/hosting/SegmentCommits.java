@@ -53,11 +53,11 @@ final class SegmentCommits implements WriteListener {
   PendingStateWrites of(int segment, Consumer<String> beforeWrite) {
     return new PendingStateWrites(new PendingStateWrites.WriteContext() {
       @Override
-      public void put(String child, ChildEntry entry, boolean isNext) {
+      public void put(String child, ChildEntry entry) {
         assert decisions.isCurrent();
         beforeWrite.accept(child);
         String key = RegistryKey.stateOf(keys.key(segment, child));
-        Runnable write = () -> committer.commit(key, entry, isNext);
+        Runnable write = () -> committer.commit(key, entry);
         if (!Batch.runAtEnd(write)) { // without holding up the other segments
           write.run();
         }

@@ -127,7 +127,6 @@ final class SegmentStates {
     assert host.threads().isCurrent();
     ReplicatingStateWriter grid = new ReplicatingStateWriter(host, segment, this, activation);
     running.put(activation.child(), grid);
-    pendingWrites.onChildStarted(activation.child());
     return row(activation.child(), activation.spec())
         .<StateWriter>map(row -> new RowStateWriter(row, grid, activation.startId()))
         .orElse(grid);
@@ -163,7 +162,6 @@ final class SegmentStates {
   void onChildStopped(String child) {
     assert host.threads().isCurrent();
     running.remove(child);
-    pendingWrites.onChildStopped(child);
     withoutPages.remove(child);
   }
 

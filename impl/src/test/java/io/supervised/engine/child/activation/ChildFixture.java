@@ -8,7 +8,6 @@ import io.supervised.ClusterNode;
 import io.supervised.Concurrent;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Token;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
@@ -124,7 +123,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
     threads = new ChildThreads(
         "lab-", this::thread, serverExecutor, ChildFixture.class.getClassLoader(), timer);
     host = new ChildHost(MAILBOX, threads, permitted::get, this, clock, codec(bean.type()));
-    host.setRollout(() -> FormatGate.CURRENT);
+
     plan = new ChildPlan(
         "child",
         "",

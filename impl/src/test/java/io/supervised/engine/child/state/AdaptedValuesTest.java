@@ -285,9 +285,9 @@ class AdaptedValuesTest {
   }
 
   @Test
-  void nothing_that_the_previous_release_lacks_is_written_below_level_4() throws Exception {
-    assertThatThrownBy(() -> saved(Path.of("a"), 3)).hasMessageContaining("SUPV07303");
-    assertThatThrownBy(() -> saved(UTF_8, 3)).hasMessageContaining("SUPV07303");
+  void the_codec_of_level_3_writes_no_adapted_value() throws Exception {
+    assertThatThrownBy(() -> saved(Path.of("a"), 3)).hasMessageContaining("SUPV00330");
+    assertThatThrownBy(() -> saved(UTF_8, 3)).hasMessageContaining("SUPV00330");
     assertThatThrownBy(() -> saved(custom(score(1)), 3)).hasMessageContaining("SUPV00330");
     Snapshot entry = saved(Map.entry("a", 1), 3);
     assertThat(entry.bytes()[4]).isEqualTo((byte) 2);

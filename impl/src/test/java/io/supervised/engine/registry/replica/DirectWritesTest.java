@@ -235,13 +235,9 @@ class DirectWritesTest {
   }
 
   @Test
-  void the_data_grid_keeps_internal_keys_and_all_removals_beside_the_previous_release() {
+  void the_data_grid_keeps_internal_keys() {
     DirectWrites writes = grid.holder().writes;
     assertThat(writes.covers(CHILD)).isTrue();
     assertThat(writes.covers(RegistryKey.stateOf(TombstoneHorizon.NAME))).isFalse();
-
-    grid.level = DirectWrites.ENTRY_LEVEL - 1;
-
-    assertThat(writes.covers(CHILD)).isFalse();
   }
 }

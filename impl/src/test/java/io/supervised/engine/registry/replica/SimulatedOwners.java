@@ -23,7 +23,7 @@ final class SimulatedOwners {
   final Queue<Runnable> network = new ConcurrentLinkedQueue<>();
   final Queue<Runnable> timers = new ConcurrentLinkedQueue<>();
   volatile int bytesSent;
-  volatile int level = DirectWrites.ENTRY_LEVEL;
+
   volatile Set<UUID> withoutObservers = Set.of();
 
   /** Runs before each access of a write to an owner. */
@@ -55,7 +55,7 @@ final class SimulatedOwners {
       this.id = id;
       this.writes = new DirectWrites(
           id,
-          new DirectWrites.Members(() -> level, () -> withoutObservers),
+          () -> withoutObservers,
           this,
           (millis, task) -> timers.add(task),
           Runnable::run,

@@ -77,19 +77,6 @@ class PendingStateWritesTest {
   }
 
   @Test
-  void only_a_write_that_follows_an_acknowledged_one_of_the_running_child_counts_as_next() {
-    states.onChildStarted("x");
-    assertThat(List.of(write(1), write(2))).noneMatch(CompletableFuture::isDone);
-    written(2);
-    assertThat(write(3)).isNotDone();
-    states.onChildStopped("x");
-    written(3);
-    assertThat(write(4)).isNotDone();
-
-    assertThat(trace).containsExactly("put 1", "put 2", "next 3", "put 4");
-  }
-
-  @Test
   void waiting_callers_fail_when_the_lease_is_lost() {
     CompletableFuture<WriteOutcome> outcome = write(1);
     leased = false;
@@ -162,8 +149,8 @@ class PendingStateWritesTest {
   private final class RecordingContext implements PendingStateWrites.WriteContext {
 
     @Override
-    public void put(String child, ChildEntry state, boolean isNext) {
-      trace.add((isNext ? "next " : "put ") + state.written().sequence());
+    public void put(String child, ChildEntry state) {
+      trace.add("put " + state.written().sequence());
     }
 
     @Override

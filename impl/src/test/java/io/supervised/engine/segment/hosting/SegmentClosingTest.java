@@ -68,7 +68,7 @@ class SegmentClosingTest {
   private static final class StubContext implements PendingStateWrites.WriteContext {
 
     @Override
-    public void put(String child, ChildEntry state, boolean isNext) {}
+    public void put(String child, ChildEntry state) {}
 
     @Override
     public void later(Runnable retry) {}
