@@ -8,6 +8,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.Mailbox;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class ActivationEnd {
   private final ChildHost host;
   private final ChildTimers timers;
   private final ChildCalls calls;
+  private final Mailbox mailbox;
 
   private volatile Phase phase = Phase.STARTING;
   private volatile boolean stopRequested;
@@ -50,11 +52,13 @@ final class ActivationEnd {
   private @Nullable StopTimeout limit; // set when the end begins
 
   /** Creates the tracker for a child that has not started yet. */
-  ActivationEnd(LiveChild child, ChildHost host, ChildTimers timers, ChildCalls calls) {
+  ActivationEnd(
+      LiveChild child, ChildHost host, ChildTimers timers, ChildCalls calls, Mailbox mailbox) {
     this.child = child;
     this.host = host;
     this.timers = timers;
     this.calls = calls;
+    this.mailbox = mailbox;
   }
 
   private ChildPlan plan() {
@@ -78,14 +82,14 @@ final class ActivationEnd {
 
   /** Whether the running calls can no longer be answered. */
   boolean hasFailed() {
-    return timedOut || hasCrashed() || !host.runPermit().isValid();
+    return timedOut || hasCrashed() || !child.hasRunPermit();
   }
 
   // ---- start
 
   /** Registers this thread as the one that creates the instance; false if the start is not permitted, which ends the activation. */
   synchronized boolean tryBeginStart() {
-    if (stopRequested || !host.runPermit().isValid()) {
+    if (stopRequested || !child.hasRunPermit()) {
       exit = ExitReason.NOT_TRIED;
       complete();
       return false;
@@ -264,7 +268,7 @@ final class ActivationEnd {
       ending = child.detachInstance();
     }
     timers.end();
-    calls.close();
+    mailbox.close();
     try {
       if (running != null) {
         running.awaitEnd();
@@ -303,7 +307,7 @@ final class ActivationEnd {
 
   /** Whether the worker is waiting for other, interrupted threads instead of running code of the child. */
   private boolean isWaiting() {
-    return (loop != null && !loop.isDone()) || awaitingCalls || calls.isBusy();
+    return (loop != null && !loop.isDone()) || awaitingCalls || mailbox.isBusy();
   }
 
   /** Abandons the threads that still run when the grace period after the interrupt expires. */

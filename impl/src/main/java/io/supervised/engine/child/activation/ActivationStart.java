@@ -82,7 +82,7 @@ record ActivationStart(
     prepareDeliveries();
     boolean active = child.end().tryActivate(() -> {
       host.listener().started(child);
-      timers.begin(bean.timers(), bean.crons());
+      timers.begin(bean.timers(), bean.crons(), host.startedAt());
       schedulePeriodicSave();
       host.workLoop(bean)
           .filter(any -> !child.isTerminating())
@@ -101,7 +101,7 @@ record ActivationStart(
 
   /** Deliveries resume after the first write: the previous writer may have died when only some members had the record. */
   private void prepareDeliveries() {
-    if (NodeDeliveries.ledgerOf(child).backlog().size() > 0 || child.isTerminating()) {
+    if (child.currentLedger().backlog().size() > 0 || child.isTerminating()) {
       var unused = child.ledger();
     }
   }

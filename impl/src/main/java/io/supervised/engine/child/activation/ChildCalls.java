@@ -11,6 +11,7 @@ import io.supervised.engine.child.bean.ObservedInstance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallCommit.HeldReply;
 import io.supervised.engine.child.commit.CallMode;
+import io.supervised.engine.child.entity.Creation;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.AsyncResults;
@@ -32,7 +33,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -50,6 +50,7 @@ final class ChildCalls implements Callee {
   private final LiveChild child;
   private final ChildHost host;
   private final LogContext log;
+  private final Creation creation;
   private final Mailbox mailbox;
   private final RunningCalls running = new RunningCalls();
   private final AsyncResults results = new AsyncResults();
@@ -60,13 +61,18 @@ final class ChildCalls implements Callee {
   private String stageMethod = "?"; // the last one that returned a stage in its turn
 
   /** Creates an empty mailbox for the activation. */
-  ChildCalls(LiveChild child, ChildHost host, LogContext log) {
+  ChildCalls(LiveChild child, ChildHost host, LogContext log, Creation creation) {
     this.child = child;
     this.host = host;
     this.log = log;
+    this.creation = creation;
     this.lastUse = host.timerClock().nanoTime();
     this.recent = host.countsCalls() ? host.metrics().newActivation(child.bean().name()) : null;
     this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
+  }
+
+  Mailbox mailbox() {
+    return mailbox;
   }
 
   @Override
@@ -155,33 +161,25 @@ final class ChildCalls implements Callee {
       completion.commit().run();
     } else if (instance == null || waitsForTermination(call)) {
       call.refuse(Refusal.NOT_HERE);
-    } else if (!host.runPermit().isValid()) {
+    } else if (!child.hasRunPermit()) {
       call.refuse(Refusal.NO_LEASE);
     } else if (host.isStoreRefusing() && needsStore(call)) {
       call.refuse(Refusal.NO_STORE);
-    } else if (isUncreated() && hasCaller(call) && !call.mayCreate()) {
+    } else if (creation.refuses(call)) {
       call.refuse(Refusal.NO_SUCH_CHILD);
     } else if (call.countsAsUse()
         && !child.life().recordUse()
-        && (hasCaller(call) || child.life().hasNothingToRetain())) {
+        && (call.hasCaller() || child.life().hasNothingToRetain())) {
       call.refuse(Refusal.NOT_HERE); // a caller sends it again, whereas a timer would be lost
     } else {
       perform(call, instance, onNodeThread);
     }
   }
 
-  private boolean isUncreated() {
-    return child.committing().creation().isPending();
-  }
-
-  private static boolean hasCaller(Delivery call) {
-    return call.identity() != null || call.method().isPresent();
-  }
-
   /** A call fails instead if the outbox is stuck and no successor can take over, because two terminating children may wait for each other. */
   private boolean waitsForTermination(Delivery call) {
     return child.isTerminating()
-        && hasCaller(call)
+        && call.hasCaller()
         && (child.life().makeWayFor(call)
             || !(child.ledger().current().backlog().isFailing() || child.life().isStalled()));
   }
@@ -199,7 +197,7 @@ final class ChildCalls implements Callee {
   private void perform(Delivery call, Instance instance, boolean onNodeThread) {
     Running runningCall = running.begin(call, onNodeThread);
     host.markCallStarted(); // in this order: a concurrent scan sees the call or the flag
-    if (call.countsAsUse() && (hasCaller(call) || !isUncreated())) {
+    if (call.countsAsUse() && (call.hasCaller() || !creation.isPending())) {
       lastUse = host.timerClock().nanoTime();
     }
     if (!call.isConcurrent()) {
@@ -224,7 +222,7 @@ final class ChildCalls implements Callee {
       return new WatchedInstance(
           child.plan().name(), instance, readsCommittedState, known, child::stateVersion);
     }
-    return identity == null ? instance : instrument(new DeduplicatingInstance(child, identity));
+    return identity == null ? instance : instrument(child.deduplicating(identity));
   }
 
   /** Applies the {@link StageDeadline} to the result that a method has just returned on this thread. */
@@ -236,7 +234,9 @@ final class ChildCalls implements Callee {
       stageMethod = method.getName();
     }
     Delivery call = mode.atomic() ? running.current().orElse(null) : null;
-    return call == null ? stage : new StageDeadline(child, method, mode).limit(stage, call);
+    return call == null
+        ? stage
+        : new StageDeadline(child, host.threads(), method, mode).limit(stage, call);
   }
 
   /** As {@link io.supervised.engine.child.commit.CommitContext#extendTurn}. */
@@ -246,7 +246,7 @@ final class ChildCalls implements Callee {
         running.beginWait(stageMethod); // so that a stage that never completes is found
     return task -> host.threads().callbacks().execute(() -> {
       try {
-        child.lifecycle().run(task);
+        child.runInContext(task);
       } finally {
         running.end(waiting);
         mailbox.endTurn();
@@ -256,7 +256,7 @@ final class ChildCalls implements Callee {
 
   /** As {@link io.supervised.engine.child.commit.CommitContext#complete}. */
   void complete(Runnable completion, boolean concurrent) {
-    Runnable commit = () -> child.lifecycle().run(completion);
+    Runnable commit = () -> child.runInContext(completion);
     if (concurrent) {
       host.threads().callbacks().execute(commit);
     } else {
@@ -353,23 +353,7 @@ final class ChildCalls implements Callee {
     return Duration.ofNanos(call.nanos()).truncatedTo(ChronoUnit.SECONDS);
   }
 
-  // ---- from one activation to the next
-
-  /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
-  List<Delivery> drainForSuccessor() {
-    return mailbox.drainForSuccessor();
-  }
-
-  /** Accepts the calls that have waited for this activation, to run after {@link #begin}; false if it is already stopping. */
-  boolean acceptFromPredecessor(List<Delivery> calls) {
-    return mailbox.acceptFromPredecessor(calls);
-  }
-
-  void begin() {
-    if (mailbox.enter()) {
-      mailbox.leave();
-    }
-  }
+  // ---- statistics
 
   /** Wraps the instance to track the stages that it returns and, if calls are counted, their durations. */
   Instance instrument(Instance instance) {
@@ -402,32 +386,7 @@ final class ChildCalls implements Callee {
         || (nanos == 0 ? mailbox.isBusy() : running.hasRunningFor(nanos));
   }
 
-  void hold() {
-    mailbox.hold();
-  }
-
-  void holdForStop() {
-    mailbox.holdForStop();
-  }
-
-  void cancelStop() {
-    mailbox.cancelStop();
-  }
-
-  void resume() {
-    mailbox.resume();
-  }
-
   // ---- at the end
-
-  /** Refuses the queued calls and all later ones. */
-  void close() {
-    mailbox.close();
-  }
-
-  boolean isBusy() {
-    return mailbox.isBusy();
-  }
 
   /** Waits for the running calls, and for returned stages for as long as the condition holds. */
   void awaitEnd(BooleanSupplier awaitStages) throws InterruptedException {

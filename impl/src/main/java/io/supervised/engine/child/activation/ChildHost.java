@@ -49,12 +49,11 @@ public final class ChildHost {
   private final RunPermit runPermit;
   private final ActivationListener listener;
   private final TimerClock timerClock;
-  private final Clock clock;
   private final Codec stateCodec;
   private volatile Rollout rollout = Rollout.NONE;
   private final NodeDeliveries deliveries;
   private final ChildProblems problems;
-  private final ScheduledJobs jobs = new ScheduledJobs(this);
+  private final ScheduledJobs jobs;
   private final Instant startedAt;
   private final CallChains chains = new CallChains();
   private final FailureLog failures = new FailureLog(System::nanoTime);
@@ -89,11 +88,16 @@ public final class ChildHost {
     this.runPermit = runPermit;
     this.listener = listener;
     this.timerClock = new TimerClock(clock);
-    this.clock = timerClock.withZone(clock.getZone());
+
     this.startedAt = clock.instant();
     this.stateCodec = stateCodec;
     this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
-    this.problems = new ChildProblems(deliveries);
+    this.problems = new ChildProblems(deliveries::problems);
+    this.jobs = new ScheduledJobs(
+        timerClock, chains, problems, this::countsCalls, name -> find(name).map(LiveChild::timers));
+    deliveries.onAdvance(() -> all()
+        .forEach(
+            child -> child.usedLedger().ifPresent(ledger -> ledger.scheduler().clockChanged())));
   }
 
   /** Starts a child in the incarnation {@code node} of this node. */
@@ -180,7 +184,7 @@ public final class ChildHost {
   void holdCalls(LiveChild ended) {
     String name = ended.plan().name();
     WaitingCalls calls =
-        new WaitingCalls(ended.bean(), mailboxCapacity, ended.calls().drainForSuccessor());
+        new WaitingCalls(ended.bean(), mailboxCapacity, ended.mailbox().drainForSuccessor());
     WaitingCalls before = waiting.put(name, calls);
     if (before != null) {
       before.end();
@@ -194,7 +198,7 @@ public final class ChildHost {
     WaitingCalls calls = waiting.get(name);
     if (calls != null && live.bean().type() != calls.bean().type()) {
       end(name, calls);
-    } else if (calls != null && calls.transferTo(live)) {
+    } else if (calls != null && calls.transferTo(live.mailbox())) {
       waiting.remove(name, calls);
     }
   }
@@ -257,7 +261,7 @@ public final class ChildHost {
   public void dispatchEvent(Class<?> bean, Method method, Object event) {
     children.values().stream()
         .filter(child -> child.bean().type() == bean && child.isActive())
-        .forEach(child -> child.dispatchEvent(method, event));
+        .forEach(child -> child.timers().dispatchEvent(method, event));
   }
 
   /** The child whose instance the object is; scans all children of this node. */
@@ -357,10 +361,6 @@ public final class ChildHost {
 
   Collection<LiveChild> all() {
     return children.values();
-  }
-
-  Clock clock() {
-    return clock;
   }
 
   public Codec stateCodec() {

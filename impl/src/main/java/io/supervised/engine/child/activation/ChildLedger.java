@@ -2,10 +2,12 @@ package io.supervised.engine.child.activation;
 
 import io.supervised.Child;
 import io.supervised.OutboxFullException;
+import io.supervised.engine.child.FailureLog;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.delivery.DurableObservers;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
 import io.supervised.engine.child.ledger.CronRule;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -44,8 +47,10 @@ final class ChildLedger {
 
   private static final int HARD_LIMIT = 256 << 20;
 
-  private final LiveChild child;
-  private final ChildHost host;
+  private final HostedChild child;
+  private final DeliveryContext context;
+  private final NodeDeliveries node;
+  private final Executor callbacks;
   private final StateKeeper keeper;
   private final DeliveryScheduler scheduler;
   private final ChildReceipts receipts;
@@ -54,14 +59,22 @@ final class ChildLedger {
   private final UUID stream = UUID.randomUUID();
   private final AtomicLong sequence = new AtomicLong();
 
-  ChildLedger(LiveChild child, ChildHost host, StateKeeper keeper) {
+  ChildLedger(
+      HostedChild child,
+      DeliveryContext context,
+      StateKeeper keeper,
+      NodeDeliveries node,
+      ChildThreads threads,
+      FailureLog log) {
     this.child = child;
-    this.host = host;
+    this.context = context;
+    this.node = node;
+    this.callbacks = threads.callbacks();
     this.keeper = keeper;
     List<PendingMessage> inherited = current().backlog().possiblyInFlight();
-    this.scheduler = new DeliveryScheduler(child, host, keeper, inherited);
-    this.failures = new DeliveryFailures(child, host, !inherited.isEmpty());
-    this.receipts = new ChildReceipts(child, host, keeper);
+    this.failures = new DeliveryFailures(child, node, log, !inherited.isEmpty());
+    this.scheduler = new DeliveryScheduler(child, context, keeper, node, threads, this, inherited);
+    this.receipts = new ChildReceipts(child, context, keeper, node);
   }
 
   DeliveryScheduler scheduler() {
@@ -81,11 +94,11 @@ final class ChildLedger {
   }
 
   StoredValues values() {
-    return host.deliveries().values(child.bean().type());
+    return node.values(child.bean().type());
   }
 
   DeliveryRules rules() {
-    return host.deliveries().rules(child.bean().type());
+    return node.rules(child.bean().type());
   }
 
   MessageId nextId() {
@@ -96,7 +109,7 @@ final class ChildLedger {
   boolean keepsChildActive() {
     if (current().terminating() && current().hasEvents()) {
       return true; // as a passivated child, it would seem to exist
-    } else if (child.life().isStalled() && current().work().due() != PendingWork.NEVER) {
+    } else if (context.isStalled() && current().work().due() != PendingWork.NEVER) {
       return true; // the next activation would not know, and stall again
     }
     return child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
@@ -187,7 +200,7 @@ final class ChildLedger {
         Attempts.startingAt(time, Attempts.Status.NOT_APPLIED));
     // Activations and rollbacks repeat their callbacks, which must not postpone or reset a
     // reminder.
-    boolean repeated = child.committing().isInitializing() || keeper.isInRollbackCallbacks();
+    boolean repeated = context.isInitializing() || keeper.isInRollbackCallbacks();
     return ledger -> ledger.with(backlog -> bounded(
         backlog,
         backlog
@@ -215,7 +228,7 @@ final class ChildLedger {
         throw LedgerLog.LOG.invalidReceiver(String.valueOf(receiver));
       }
       Route.ToChild route = target.routeFor(message);
-      if (!host.deliveries().directory().isPossible(route.child(), target.type())) {
+      if (!node.directory().isPossible(route.child(), target.type())) {
         throw LedgerLog.LOG.impossibleReceiver(route.child());
       }
       return outgoing(route, message);
@@ -224,14 +237,14 @@ final class ChildLedger {
 
   void fire(Object event, Set<String> tags) {
     change(() -> {
-      DurableObservers observers = host.deliveries().observers();
+      DurableObservers observers = node.observers();
       Set<String> implied = observers.tagsOfClass().apply(event);
       List<String> further =
           tags.stream().filter(tag -> !implied.contains(tag)).sorted().toList();
       var unused = observers.of(event, further);
       UnaryOperator<Ledger> enqueue = outgoing(new Route.ToObservers(further), event);
       return ledger -> {
-        child.life().checkAcceptsEvents();
+        context.checkAcceptsEvents();
         return enqueue.apply(ledger);
       };
     });
@@ -268,8 +281,8 @@ final class ChildLedger {
       return bounded(backlog, message.with(failures.undeliverable(message, full)));
     } else if (failing.filter(Attempts::isParked).isPresent()
         && !message.isEvent()
-        && !host.deliveries().directory().exists(receiver)) {
-      host.deliveries().overflows().add(child.plan().name(), 1);
+        && !node.directory().exists(receiver)) {
+      node.overflows().add(child.plan().name(), 1);
       return backlog;
     }
     throw full;
@@ -291,7 +304,7 @@ final class ChildLedger {
   boolean terminate() {
     if (keeper.isFrozen()
         || (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint()))
-        || CallTransactions.isInReversibleConcurrentCallOf(child.committing())) {
+        || CallTransactions.isInReversibleConcurrentCallOf(context)) {
       return false;
     }
     terminationRequests.incrementAndGet();
@@ -314,7 +327,7 @@ final class ChildLedger {
               scheduler.drain(before.without(PendingMessage::isEvent));
               return outcome.isSafe();
             },
-            host.threads().callbacks());
+            callbacks);
   }
 
   int terminationRequests() {
@@ -324,7 +337,7 @@ final class ChildLedger {
   /** Throws unless this activation can commit a change of its ledger. */
   void checkWritable() {
     if (keeper.isFrozen()) {
-      throw child.committing().outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+      throw context.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
 
     } else if (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint())) {
       throw LedgerLog.LOG.foreignState(child.plan().name());
@@ -334,7 +347,7 @@ final class ChildLedger {
   private void change(Supplier<UnaryOperator<Ledger>> validated) {
     try {
       checkWritable();
-      if (CallTransactions.isInReversibleConcurrentCallOf(child.committing())) {
+      if (CallTransactions.isInReversibleConcurrentCallOf(context)) {
         throw LedgerLog.LOG.concurrentRollback(child.plan().name());
       }
       keeper.ledger().change(validated.get());
@@ -342,7 +355,7 @@ final class ChildLedger {
       keeper.ledger().refused(refused);
       throw refused;
     }
-    if (!CallTransactions.isInCallOf(child.committing())) {
+    if (!CallTransactions.isInCallOf(context)) {
       keeper.markStale();
       scheduler.saveSoon();
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,10 @@ public final class ChildProblems {
   private final Map<String, Failure> runs = new LinkedHashMap<>();
   private volatile RunFailureListener runFailures = (child, method, cause) -> {};
 
-  private final NodeDeliveries deliveries;
+  private final Supplier<List<Problem>> ofDeliveries;
 
-  ChildProblems(NodeDeliveries deliveries) {
-    this.deliveries = deliveries;
+  ChildProblems(Supplier<List<Problem>> ofDeliveries) {
+    this.ofDeliveries = ofDeliveries;
   }
 
   /** Is notified of each failed scheduled run, on the child's thread; must not block. */
@@ -165,7 +166,7 @@ public final class ChildProblems {
         problems);
     summarize(
         "scheduled-run-failed", copy(runs).filter(current), ChildLog.LOG::runsFailed, problems);
-    problems.addAll(deliveries.problems());
+    problems.addAll(ofDeliveries.get());
     return problems;
   }
 

@@ -8,7 +8,7 @@ import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.Receipt;
 import io.supervised.engine.child.ledger.ReceiptArchive;
 import io.supervised.engine.child.ledger.ReceiptKind;
-import io.supervised.engine.child.ledger.ReceiptLog;
+import io.supervised.engine.child.ledger.RecentReceipts;
 import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
@@ -26,23 +26,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the keyed calls and incoming messages of one activation unless they are duplicates, and records their receipts. Used in the child's turn. */
 final class ChildReceipts {
-  private final LiveChild child;
-  private final ChildHost host;
+  private final HostedChild child;
+  private final DeliveryContext context;
+  private final NodeDeliveries node;
   private final StateKeeper keeper;
   private final Map<ReceiptKind, ReceiptArchive> archives = new EnumMap<>(ReceiptKind.class);
 
-  ChildReceipts(LiveChild child, ChildHost host, StateKeeper keeper) {
+  ChildReceipts(
+      HostedChild child, DeliveryContext context, StateKeeper keeper, NodeDeliveries node) {
     this.child = child;
-    this.host = host;
+    this.context = context;
+    this.node = node;
     this.keeper = keeper;
   }
 
   @Nullable
   Object call(UUID key, Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
-    host.deliveries().warnIfKeysExpireEarly(child.bean());
-    StoredOutcomes outcomes = new StoredOutcomes(child.ledger().values(), host.stateCodec());
-    long expiry = now() - child.ledger().rules().keyRetention();
+    node.warnIfKeysExpireEarly(child.bean());
+    StoredOutcomes outcomes = node.outcomes(child.bean().type());
+    long expiry = now() - node.rules(child.bean().type()).keyRetention();
     Optional<Receipt> earlier = archive(ReceiptKind.KEY)
         .find(log(ReceiptKind.KEY), key)
         .filter(receipt -> receipt.time() >= expiry);
@@ -54,7 +57,7 @@ final class ChildReceipts {
       return outcomes.replay(name(), child.node().name(), method, earlier.get());
     }
     long fingerprint = outcomes.fingerprint(method, arguments);
-    return child.committing().commit(method, arguments, new CallReceipt() {
+    return context.commit(method, arguments, new CallReceipt() {
       @Override
       public boolean isDelivery() {
         return false;
@@ -92,12 +95,8 @@ final class ChildReceipts {
     long time =
         Math.max(Math.max(now(), message.sent()), last.map(Receipt::time).orElse(0L));
     Receipt receipt = new Receipt(id.stream(), time, id.sequence(), ByteBuffer.allocate(0));
-    return child
-        .committing()
-        .commit(
-            handler,
-            arguments,
-            (result, thrown) -> add(ReceiptKind.SENDER, receipt, Long.MIN_VALUE));
+    return context.commit(
+        handler, arguments, (result, thrown) -> add(ReceiptKind.SENDER, receipt, Long.MIN_VALUE));
   }
 
   private void add(ReceiptKind kind, Receipt receipt, long expiry) {
@@ -108,19 +107,20 @@ final class ChildReceipts {
   private ReceiptArchive archive(ReceiptKind kind) {
     ReceiptArchive archive = archives.remove(kind); // a failure discards it
     if (archive == null) {
-      archive = new ReceiptArchive(kind, child.ledger().rules(), new Pages(kind), log(kind));
+      archive =
+          new ReceiptArchive(kind, node.rules(child.bean().type()), new Pages(kind), log(kind));
     }
     archive.compact(log(kind), now());
     archives.put(kind, archive);
     return archive;
   }
 
-  private ReceiptLog log(ReceiptKind kind) {
+  private RecentReceipts log(ReceiptKind kind) {
     return keeper.ledger().get().log(kind);
   }
 
   private long now() {
-    return host.deliveries().clock().millis();
+    return node.clock().millis();
   }
 
   private String name() {
@@ -152,7 +152,7 @@ final class ChildReceipts {
     }
 
     @Override
-    public void commit(ReceiptLog log) {
+    public void commit(RecentReceipts log) {
       keeper.replication().await(keeper.amend(ledger -> ledger.with(kind, log)));
     }
 
@@ -160,13 +160,13 @@ final class ChildReceipts {
     @Override
     public void evicted(int receipts) {
       if (kind == ReceiptKind.KEY) {
-        host.deliveries().evictedKeys().add(name(), receipts);
+        node.evictedKeys().add(name(), receipts);
       }
     }
 
     @Override
     public void missing(int pages) {
-      host.deliveries().missingPages().add(name(), pages);
+      node.missingPages().add(name(), pages);
     }
   }
 }

@@ -8,9 +8,11 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.child.timer.TimerClock;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 /** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
 final class ChildTimers {
 
-  private final LiveChild child;
-  private final ChildHost host;
+  private final HostedChild child;
+  private final ChildThreads threads;
+  private final TimerClock clock;
+  private final ScheduledJobs jobs;
   private volatile List<CronTimer> cronTimers = List.of();
   private volatile Map<String, TimerEntry> periodic = Map.of();
   private Set<TimerEntry> due = Set.of(); // under the lock; most children never have any
@@ -38,17 +42,19 @@ final class ChildTimers {
   private volatile boolean started;
   private volatile boolean stopped;
 
-  ChildTimers(LiveChild child, ChildHost host) {
+  ChildTimers(HostedChild child, ChildThreads threads, TimerClock clock, ScheduledJobs jobs) {
     this.child = child;
-    this.host = host;
+    this.threads = threads;
+    this.clock = clock;
+    this.jobs = jobs;
   }
 
   private ScheduledWorkRunner runner() {
-    return new ScheduledWorkRunner(child, host);
+    return jobs.runnerOf(child);
   }
 
   /** Starts the timers that the bean declares; called when the child has become active. */
-  void begin(List<TimedMethod> methods, List<CronMethod> crons) {
+  void begin(List<TimedMethod> methods, List<CronMethod> crons, Instant deployed) {
     Map<String, TimerEntry> byName = new HashMap<>();
     for (TimedMethod each : methods) {
       byName.put(
@@ -58,9 +64,9 @@ final class ChildTimers {
     }
     periodic = Map.copyOf(byName);
     cronTimers = crons.stream()
-        .map(each -> new CronTimer(each, child, runner(), host.threads(), host.clock()))
+        .map(each -> new CronTimer(each, child, runner(), threads, clock))
         .toList();
-    cronTimers.forEach(timer -> timer.begin(host.startedAt()));
+    cronTimers.forEach(timer -> timer.begin(deployed));
     started = true;
     if (stopped) {
       end();
@@ -197,7 +203,7 @@ final class ChildTimers {
       if (!cancelled) {
         add(this); // first: end() sets its flag and then reads this set
         long millis = Math.max(0, delay.toMillis());
-        dueNanos = host.timerClock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        dueNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         waiting = true;
         begin(millis);
       }
@@ -209,7 +215,7 @@ final class ChildTimers {
 
     private void begin(long millis) {
       try {
-        next = host.threads().schedule(this::fire, millis);
+        next = threads.schedule(this::fire, millis);
       } catch (RejectedExecutionException ended) {
         ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
       }
@@ -217,7 +223,7 @@ final class ChildTimers {
 
     private void fire() {
       if (takeTurn()) {
-        child.calls().enqueue(this);
+        child.enqueue(this);
       }
     }
 
@@ -225,7 +231,7 @@ final class ChildTimers {
     private synchronized boolean takeTurn() {
       if (!waiting || cancelled) {
         return false;
-      } else if (host.timerClock().isSimulated() && remaining().toNanos() > 0) {
+      } else if (clock.isSimulated() && remaining().toNanos() > 0) {
         clockChanged();
         return false;
       }
@@ -234,7 +240,7 @@ final class ChildTimers {
     }
 
     private synchronized Duration remaining() {
-      return Duration.ofNanos(dueNanos - host.timerClock().nanoTime());
+      return Duration.ofNanos(dueNanos - clock.nanoTime());
     }
 
     private synchronized void clockChanged() {
@@ -256,7 +262,7 @@ final class ChildTimers {
     private synchronized Optional<Instant> dueAt() {
       return next == null || next.isDone()
           ? Optional.empty()
-          : Optional.of(host.clock().instant().plusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
+          : Optional.of(clock.instant().plusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
     }
 
     private synchronized boolean isCancelled() {

@@ -8,7 +8,6 @@ import io.supervised.engine.child.commit.CallCommit;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.CallReceipt;
-import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
@@ -19,11 +18,12 @@ import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The instance as calls see it: each runs through a {@link CallCommit}, for which this class acts on the activation. Thread-safe. */
-final class CommittingInstance implements ForwardingInstance, CommitContext {
+final class CommittingInstance implements ForwardingInstance, DeliveryContext {
   private final LiveChild child;
   private final ChildHost host;
   private final CallModes modes;
@@ -32,11 +32,11 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   private volatile @Nullable Instance instance;
   private volatile boolean initializing = true;
 
-  CommittingInstance(LiveChild child, ChildHost host, CallModes modes) {
+  CommittingInstance(LiveChild child, ChildHost host, CallModes modes, Creation creation) {
     this.child = child;
     this.host = host;
     this.modes = modes;
-    this.creation = Creation.of(child.plan().existsByState());
+    this.creation = creation;
   }
 
   void wrap(Instance created) {
@@ -44,8 +44,8 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     initializing = false;
   }
 
-  /** Whether an instance is being created or restored. */
-  boolean isInitializing() {
+  @Override
+  public boolean isInitializing() {
     return initializing;
   }
 
@@ -82,9 +82,9 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     return commit(method, arguments, null);
   }
 
-  /** Runs a call, and commits its receipt, if it has one, together with its changes. */
-  @Nullable
-  Object commit(Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
+  @Override
+  public @Nullable Object commit(
+      Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
       throws IllegalAccessException, InvocationTargetException {
     if (child.isTerminating()) {
       throw LedgerLog.LOG.terminating(
@@ -93,8 +93,8 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     return commitEvenIfTerminating(method, arguments, receipt);
   }
 
-  @Nullable
-  Object commitEvenIfTerminating(
+  @Override
+  public @Nullable Object commitEvenIfTerminating(
       Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
       throws IllegalAccessException, InvocationTargetException {
     CallMode mode = receipt == null ? modes.of(method) : modes.of(method).withReceipt(receipt);
@@ -147,7 +147,12 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   @Override
   public void terminate() {
-    host.listener().terminate(child).toCompletableFuture().join();
+    requestTermination().toCompletableFuture().join();
+  }
+
+  @Override
+  public CompletionStage<Boolean> requestTermination() {
+    return host.listener().terminate(child);
   }
 
   @Override
@@ -228,7 +233,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   @Override
   public void reload() {
-    child.end().endForReload();
+    child.endForReload();
   }
 
   @Override
@@ -270,5 +275,35 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     if (keeper != null && keeper.rules().replicatesEachCall() && modes.isPipelined()) {
       keeper.replication().awaitEarlierWrites();
     }
+  }
+
+  @Override
+  public Instance instrument(Instance wrapper) {
+    return child.calls().instrument(wrapper);
+  }
+
+  @Override
+  public boolean awaitsStage() {
+    return child.calls().hasStagesOutsideTurn() && host.workLoop(child.bean()).isEmpty();
+  }
+
+  @Override
+  public boolean isStalled() {
+    return child.life().isStalled();
+  }
+
+  @Override
+  public void checkAcceptsEvents() {
+    child.life().checkAcceptsEvents();
+  }
+
+  @Override
+  public void stopLoop() {
+    child.end().stopLoop();
+  }
+
+  @Override
+  public ChildLedger ledger() {
+    return child.ledger();
   }
 }

@@ -9,10 +9,11 @@ import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.child.timer.TickTime;
-import java.time.Clock;
+import io.supervised.engine.child.timer.TimerClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +25,20 @@ final class CronTimer implements Delivery {
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   private final CronMethod method;
-  private final LiveChild child;
+  private final HostedChild child;
   private final ScheduledWorkRunner runner;
   private final ChildThreads threads;
-  private final Clock clock;
+  private final TimerClock clock;
   private Instant lastTick = Instant.MIN;
   private @Nullable ScheduledFuture<?> next;
   private boolean stopped;
 
   CronTimer(
       CronMethod method,
-      LiveChild child,
+      HostedChild child,
       ScheduledWorkRunner runner,
       ChildThreads threads,
-      Clock clock) {
+      TimerClock clock) {
     this.method = method;
     this.child = child;
     this.runner = runner;
@@ -116,7 +117,7 @@ final class CronTimer implements Delivery {
   private void checkDue() {
     runOrRetry(() -> {
       if (isDue()) {
-        child.calls().enqueue(this);
+        child.enqueue(this);
       } else {
         waitForNext();
       }
@@ -149,13 +150,25 @@ final class CronTimer implements Delivery {
       return;
     }
     Instant now = clock.instant();
-    if (!child.recordTickAndWait(method.tickKey(), now)) {
+    if (!recordTickAndWait(now)) {
       scheduleAfter(Duration.ofMillis(Backoff.FAILURE.millis())); // it is about to stop
       return;
     }
     setLastTick(now);
     runner.execute(runner.job(method.method()), instance);
     waitForNext();
+  }
+
+  /** Records a tick and waits until it is replicated to all members; false if the tick must not run. */
+  private boolean recordTickAndWait(Instant time) {
+    try {
+      return child.recordTick(method.tickKey(), time).toCompletableFuture().get();
+    } catch (ExecutionException failed) {
+      throw new IllegalStateException(failed);
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private synchronized void setLastTick(Instant time) {

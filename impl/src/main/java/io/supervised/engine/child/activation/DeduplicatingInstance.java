@@ -1,7 +1,6 @@
 package io.supervised.engine.child.activation;
 
 import io.supervised.engine.child.bean.ForwardingInstance;
-import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.commit.CallCommit.HeldReply;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -12,16 +11,13 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The instance as one keyed call or reliable message sees it. */
-record DeduplicatingInstance(LiveChild child, CallIdentity identity) implements ForwardingInstance {
-  @Override
-  public InstanceFactory.Instance instance() {
-    return child.committing();
-  }
+record DeduplicatingInstance(DeliveryContext instance, NodeDeliveries node, CallIdentity identity)
+    implements ForwardingInstance {
 
   @Override
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
-    ChildLedger ledger = child.ledger();
+    ChildLedger ledger = instance.ledger();
     ledger.checkWritable();
     if (identity instanceof CallIdentity.Keyed key) {
       return ledger.receipts().call(key.digest(), method, arguments);
@@ -40,8 +36,8 @@ record DeduplicatingInstance(LiveChild child, CallIdentity identity) implements 
 
   /** A handler can fail after its transaction has committed the receipt. The sender must not take that for a rejection. */
   private Throwable forSender(CallIdentity.Sequenced message, Throwable thrown) {
-    return child.ledger().current().hasRecentlyApplied(message.id())
-            && !child.host().deliveries().isUnconfirmed(thrown)
+    return instance.ledger().current().hasRecentlyApplied(message.id())
+            && !node.isUnconfirmed(thrown)
         ? LedgerLog.LOG.mayBeApplied(thrown)
         : thrown;
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.child.activation;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.child.FailureLog;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Attempts.Status;
@@ -18,8 +19,9 @@ final class DeliveryFailures {
 
   private static final int MAX_CAUSES = 10_000;
 
-  private final LiveChild child;
-  private final ChildHost host;
+  private final HostedChild child;
+  private final NodeDeliveries node;
+  private final FailureLog log;
 
   /** Until then, an attempt that the previous activation left in flight may still reach its receiver. */
   private final long unsettledUntil;
@@ -29,11 +31,12 @@ final class DeliveryFailures {
 
   private volatile boolean stalledTermination;
 
-  DeliveryFailures(LiveChild child, ChildHost host, boolean inheritsAttempts) {
+  DeliveryFailures(
+      HostedChild child, NodeDeliveries node, FailureLog log, boolean inheritsAttempts) {
     this.child = child;
-    this.host = host;
-    this.unsettledUntil =
-        inheritsAttempts ? now() + host.deliveries().transport().deadline().toMillis() : 0;
+    this.node = node;
+    this.log = log;
+    this.unsettledUntil = inheritsAttempts ? now() + node.transport().deadline().toMillis() : 0;
   }
 
   /** The progress of a message after an attempt that began at the given time; empty if the message was applied nevertheless. */
@@ -47,7 +50,7 @@ final class DeliveryFailures {
     if (cause instanceof OutcomeUnknownException) {
       before = before.with(Status.IN_DOUBT);
     } else if (before.status() == Status.IN_DOUBT) {
-      if (cause instanceof NoSuchChildException && host.deliveries().wasAppliedBeforeEnd(message)) {
+      if (cause instanceof NoSuchChildException && node.wasAppliedBeforeEnd(message)) {
         return Optional.empty();
       } else if (DeliveryRules.isRejection(cause) && begun >= unsettledUntil) {
         before = before.with(Status.NOT_APPLIED);
@@ -80,26 +83,25 @@ final class DeliveryFailures {
             message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
       }
     } else if (next.failures() >= rules().maxAttempts()) {
-      host.deliveries().delayed().add(name, 1);
+      node.delayed().add(name, 1);
     } else if (next.failures() == 1) {
-      host.failures()
-          .report(
-              child.bean().name(),
-              cause,
-              printable ->
-                  LedgerLog.LOG.deliveryFailed(message.label(), message.type(), name, printable));
+      log.report(
+          child.bean().name(),
+          cause,
+          printable ->
+              LedgerLog.LOG.deliveryFailed(message.label(), message.type(), name, printable));
     }
     return next;
   }
 
   /** Whether an {@code @Undeliverable} method can take the message. */
   boolean hasHandler(PendingMessage message) {
-    Receivers handlers = host.deliveries().undeliverableMethods(child.bean().type());
+    Receivers handlers = node.undeliverableMethods(child.bean().type());
     if (handlers.methods().isEmpty() || message.isEvent()) {
       return false;
     }
     try {
-      var unused = child.ledger().values().readMessage(message.payload(), handlers);
+      var unused = node.values(child.bean().type()).readMessage(message.payload(), handlers);
       return true;
     } catch (RuntimeException | LinkageError unfit) {
       LedgerLog.LOG.debugf(unfit, "no @Undeliverable method takes a %s", message.type());
@@ -128,10 +130,10 @@ final class DeliveryFailures {
   }
 
   private DeliveryRules rules() {
-    return child.ledger().rules();
+    return node.rules(child.bean().type());
   }
 
   private long now() {
-    return host.deliveries().clock().millis();
+    return node.clock().millis();
   }
 }

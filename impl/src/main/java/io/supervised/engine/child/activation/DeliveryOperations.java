@@ -11,13 +11,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's access to the reminders and outgoing messages of an active child. Changes are made in its turn, and return empty for an unknown id. */
-public record DeliveryOperations(LiveChild child) {
+public record DeliveryOperations(HostedChild child) {
 
   /** A change of any number of deliveries in one commit. */
   public record Bulk(int count, CompletableFuture<WriteOutcome> write) {}
 
   public List<PendingDelivery> list() {
-    return NodeDeliveries.ledgerOf(child).pending();
+    return child.currentLedger().pending();
   }
 
   /** Resets the attempts of a delivery, which ends its backoff or parking. A reminder still does not fire before it is due. */
@@ -40,7 +40,7 @@ public record DeliveryOperations(LiveChild child) {
   }
 
   private Backlog backlog() {
-    return NodeDeliveries.ledgerOf(child).backlog();
+    return child.currentLedger().backlog();
   }
 
   private List<PendingMessage> parked() {

@@ -4,6 +4,7 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.commit.CheckpointReplication;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
 import io.supervised.engine.child.ledger.BacklogPage;
@@ -28,8 +29,11 @@ final class DeliveryScheduler {
   /** Bounds the effect of a step of the wall clock. */
   private static final long MAX_WAIT_MILLIS = 60_000;
 
-  private final LiveChild child;
-  private final ChildHost host;
+  private final HostedChild child;
+  private final DeliveryContext context;
+  private final NodeDeliveries node;
+  private final ChildThreads threads;
+
   private final StateKeeper keeper;
   private final OutboxRelay relay;
   private final AtomicBoolean pollRequested = new AtomicBoolean();
@@ -46,12 +50,20 @@ final class DeliveryScheduler {
   private boolean ended;
 
   DeliveryScheduler(
-      LiveChild child, ChildHost host, StateKeeper keeper, List<PendingMessage> inherited) {
+      HostedChild child,
+      DeliveryContext context,
+      StateKeeper keeper,
+      NodeDeliveries node,
+      ChildThreads threads,
+      ChildLedger owner,
+      List<PendingMessage> inherited) {
     this.inherited = inherited;
     this.child = child;
-    this.host = host;
+    this.context = context;
+    this.node = node;
+    this.threads = threads;
     this.keeper = keeper;
-    this.relay = new OutboxRelay(child, host.deliveries(), this::pollSoon);
+    this.relay = new OutboxRelay(child, owner, node, threads, this::pollSoon);
   }
 
   /** Commits the ledger between two calls. */
@@ -83,13 +95,13 @@ final class DeliveryScheduler {
 
   private void pollSoon() {
     if (pollRequested.compareAndSet(false, true)) {
-      host.threads().callbacks().execute(this::poll);
+      threads.callbacks().execute(this::poll);
     }
   }
 
   private void poll() {
     pollRequested.set(false);
-    long now = host.deliveries().clock().millis();
+    long now = node.clock().millis();
     Ledger ledger = replicated;
     long nextLocal = timeOf(ledger.nextLocal());
     long nextRetry = timeOf(ledger.backlog().heads(Attempts.RELEASED + 1).findFirst());
@@ -104,7 +116,7 @@ final class DeliveryScheduler {
           now);
     }
     if (ledger.terminating()) {
-      child.end().stopLoop();
+      context.stopLoop();
     }
     if (inherited.isEmpty()) {
       relay.sendReleased(ledger.backlog());
@@ -115,7 +127,8 @@ final class DeliveryScheduler {
           .thenAccept(done -> release(saveQueued, done));
     }
     if (remind && reminderQueued.compareAndSet(false, true)) {
-      child.calls().enqueue(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
+      child.enqueue(new ReminderRun(
+          child, context, context.ledger(), node, fired -> release(reminderQueued, fired)));
     }
   }
 
@@ -135,16 +148,14 @@ final class DeliveryScheduler {
 
   /** Runs in the child's turn. */
   private CompletionStage<Boolean> save() {
-    // A pending stage commits its own changes when it completes, and may be halfway through them.
-    boolean wait =
-        child.calls().hasStagesOutsideTurn() && host.workLoop(child.bean()).isEmpty();
-    if (!wait && unsaved.getAndSet(false) && keeper.savepoint() == null) {
+
+    if (!context.awaitsStage() && unsaved.getAndSet(false) && keeper.savepoint() == null) {
       unsaved.set(true);
     }
     boolean saved = !unsaved.get();
     List<PendingMessage> inDoubt = inherited;
     CompletableFuture<WriteOutcome> write = relay.record(
-        host.deliveries().clock().millis(),
+        node.clock().millis(),
         results -> keeper.amend(ledger -> ledger
             .with(backlog -> backlog.updateAll(inDoubt.stream(), PendingMessage::inDoubt))
             .with(results)));
@@ -153,7 +164,7 @@ final class DeliveryScheduler {
       return CompletableFuture.completedStage(false);
     }
     return write.thenCompose(outcome -> outcome.isSafe() && replicated.isFinished()
-        ? host.listener().terminate(child)
+        ? context.requestTermination()
         : CompletableFuture.completedStage(saved && outcome.isSafe()));
   }
 
@@ -209,7 +220,7 @@ final class DeliveryScheduler {
 
   private @Nullable ScheduledFuture<?> schedule(Runnable task, long millis) {
     try {
-      return host.threads().schedule(task, millis);
+      return threads.schedule(task, millis);
     } catch (RejectedExecutionException nodeStopped) {
       return null;
     }
@@ -243,7 +254,7 @@ final class DeliveryScheduler {
                   LedgerLog.LOG.remindersDeleted(child.plan().name());
                 }
               },
-              host.threads().callbacks());
+              threads.callbacks());
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.entity.Creation;
 import io.supervised.engine.child.entity.Presence;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.log.ChildLog;
@@ -22,13 +24,17 @@ import org.jspecify.annotations.Nullable;
 /** Decides for one activation whether its entity exists, has expired, or must make way for its successor. Thread-safe. */
 public final class EntityLife {
 
-  /** How long an entity that has not been created waits for the call that has started it. */
-  private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(1);
-
   private static final Duration MAX_WAIT_FOR_END = Duration.ofSeconds(1);
   private static final long RECORD_TIMEOUT_MILLIS = 1_000;
 
-  private final LiveChild child;
+  private final EntityActivation child;
+
+  /** Its monitor guards the creation of the keeper. */
+  private final CommitContext commits;
+
+  private final Creation creation;
+  private final NodeDeliveries deliveries;
+  private final ChildThreads threads;
 
   /** The time up to which the entry covers uses, in epoch milliseconds. */
   private volatile long recordedUntil;
@@ -40,8 +46,17 @@ public final class EntityLife {
   private volatile boolean refusesEvents;
   private @Nullable CompletableFuture<OptionalLong> recording;
 
-  EntityLife(LiveChild child) {
+  EntityLife(
+      EntityActivation child,
+      CommitContext commits,
+      Creation creation,
+      NodeDeliveries deliveries,
+      ChildThreads threads) {
     this.child = child;
+    this.commits = commits;
+    this.creation = creation;
+    this.deliveries = deliveries;
+    this.threads = threads;
     this.recordedUntil = hasInheritedIdleTime() ? child.plan().usedUntil() : 0;
   }
 
@@ -49,22 +64,18 @@ public final class EntityLife {
     return child.plan().usedUntil() != Long.MAX_VALUE;
   }
 
-  private Creation creation() {
-    return child.committing().creation();
-  }
-
   private long now() {
-    return child.host().deliveries().clock().millis();
+    return deliveries.clock().millis();
   }
 
   /** Never blocks. */
   public Presence presence() {
-    StateKeeper keeper = child.keeper();
-    if (creation().isPending()) {
+    StateKeeper keeper = commits.keeper();
+    if (creation.isPending()) {
       return Presence.UNCREATED;
     } else if (keeper != null
         && dependsOnRecord()
-        && !(keeper.isLoaded() && creation().isReplicated())) {
+        && !(keeper.isLoaded() && creation.isReplicated())) {
       return Presence.UNKNOWN;
     } else if (isOverdue()) {
       return Presence.OVERDUE;
@@ -90,21 +101,20 @@ public final class EntityLife {
 
   /** Whether the entry alone does not tell that the entity exists. */
   boolean dependsOnRecord() {
-    return !creation().isReplicated()
+    return !creation.isReplicated()
         || isPastExpiry()
-        || (!child.host().deliveries().observers().all().isEmpty()
-            && child.bean().entity().isPresent());
+        || (!deliveries.observers().all().isEmpty() && child.bean().entity().isPresent());
   }
 
   /** Whether the activation must end with a termination instead of a passivation. */
   public boolean hasNothingToRetain() {
-    return creation().isPending() || isOverdue();
+    return creation.isPending() || isOverdue();
   }
 
   /** The time until an activation that has been idle for this long must end, whatever its idle timeout; empty if there is no such time. */
   Optional<Duration> untilEnd(long idleNanos) {
-    return creation().isPending()
-        ? Optional.of(CREATION_TIMEOUT.minusNanos(idleNanos))
+    return creation.isPending()
+        ? Optional.of(Creation.TIMEOUT.minusNanos(idleNanos))
         : untilExpiry().filter(any -> hasNoWork());
   }
 
@@ -126,9 +136,9 @@ public final class EntityLife {
 
   /** As for a passivated entity, a pending delivery or a missed cron tick comes before the expiry. */
   private boolean hasNoWork() {
-    return NodeDeliveries.ledgerOf(child).work().isNone()
+    return child.currentLedger().work().isNone()
         && child.bean().crons().isEmpty()
-        && child.resources().isEmpty();
+        && !child.holdsResources();
   }
 
   private boolean isOverdue() {
@@ -151,7 +161,7 @@ public final class EntityLife {
 
   private boolean extendRecord() {
     CompletableFuture<OptionalLong> until = requestRecord();
-    if (child.host().isStoreRefusing() && !isOverdue()) {
+    if (child.isStoreRefusing() && !isOverdue()) {
       return true; // reads continue while the store fails, and the write follows when it returns
     }
     try {
@@ -171,7 +181,7 @@ public final class EntityLife {
   /** The calls that arrive during a write share it. */
   private synchronized CompletableFuture<OptionalLong> requestRecord() {
     if (recording == null || recording.isDone()) {
-      recording = child.host().listener().use(child).toCompletableFuture();
+      recording = child.reportUse().toCompletableFuture();
     }
     return recording;
   }
@@ -179,14 +189,14 @@ public final class EntityLife {
   // ---- durable events, which a termination must not delete
 
   public boolean hasEvents() {
-    return NodeDeliveries.ledgerOf(child).hasEvents();
+    return child.currentLedger().hasEvents();
   }
 
   /** Returns true if the child has no undelivered event. It then accepts no further one, so that the caller can terminate it at once. */
   public boolean closeForEvents() {
     StateKeeper keeper;
-    synchronized (child.committing()) {
-      keeper = child.keeper();
+    synchronized (commits) {
+      keeper = commits.keeper();
       if (keeper == null) {
         refusesEvents = true;
         return true;
@@ -201,7 +211,7 @@ public final class EntityLife {
   /** Called under the lock of the ledger. */
   void checkAcceptsEvents() {
     if (refusesEvents) {
-      throw child.committing().outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+      throw commits.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
     }
   }
 
@@ -212,8 +222,7 @@ public final class EntityLife {
    */
   public CompletionStage<Boolean> terminateAfterEvents(boolean awaited) {
     return awaited
-        ? CompletableFuture.supplyAsync(
-            child::terminateWithPendingCall, child.host().threads().callbacks())
+        ? CompletableFuture.supplyAsync(() -> child.ledger().terminate(), threads.callbacks())
         : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents());
   }
 
@@ -243,12 +252,8 @@ public final class EntityLife {
    * @return whether the call is to be sent again
    */
   boolean makeWayFor(Delivery call) {
-    boolean cancellable = !child
-        .host()
-        .deliveries()
-        .undeliverableMethods(child.bean().type())
-        .methods()
-        .isEmpty();
+    boolean cancellable =
+        !deliveries.undeliverableMethods(child.bean().type()).methods().isEmpty();
     boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;
     if (child.bean().entity().isEmpty()
         || call.isConcurrent()
@@ -262,8 +267,8 @@ public final class EntityLife {
     Ledger ledger = keeper.ledger().read(last);
     if (ledger.terminating()
         && !ledger.isFinished()
-        && child.host().runPermit().isValid()
-        && !child.host().isStoreRefusing()) {
+        && child.hasRunPermit()
+        && !child.isStoreRefusing()) {
       var unused = new StateOperations(child, keeper)
           .replace(last, ledger.ofSuccessor().replaceIn(last.emptied()));
     }

@@ -2,7 +2,6 @@ package io.supervised.engine.child.activation;
 
 import io.supervised.Caller;
 import io.supervised.Child;
-import io.supervised.ChildContext;
 import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Reminder;
@@ -16,10 +15,13 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.entity.Creation;
+import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Mailbox;
 import io.supervised.engine.child.watch.StateVersion;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -31,14 +33,13 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One activation of a child, from its {@link ActivationStart} to its {@link ActivationEnd}. Thread-safe.
  */
-public final class LiveChild implements ChildContext, Movable {
+public final class LiveChild implements EntityActivation, Movable {
 
   private final ChildHost host;
   private final ChildPlan plan;
@@ -46,6 +47,7 @@ public final class LiveChild implements ChildContext, Movable {
   private final Token token;
   private final LogContext log;
   private final ChildCalls calls;
+  private final Mailbox mailbox;
   private final ChildTimers timers;
 
   private final CommittingInstance committing;
@@ -66,15 +68,17 @@ public final class LiveChild implements ChildContext, Movable {
     this.node = node;
     this.token = token;
     this.log = new LogContext(plan.name(), token, node);
-    this.calls = new ChildCalls(this, host, log);
-    this.timers = new ChildTimers(this, host);
-    this.committing = new CommittingInstance(this, host, host.modes(plan.bean().type()));
+    Creation creation = Creation.of(plan.existsByState());
+    this.calls = new ChildCalls(this, host, log, creation);
+    this.mailbox = calls.mailbox();
+    this.timers = new ChildTimers(this, host.threads(), host.timerClock(), host.jobs());
+    this.committing = new CommittingInstance(this, host, host.modes(plan.bean().type()), creation);
     this.keeper = plan.bean()
         .state()
         .map(rules -> new StateKeeper(committing, rules, host.stateCodec(), plan.state()))
         .orElse(null);
-    this.end = new ActivationEnd(this, host, timers, calls);
-    this.life = new EntityLife(this);
+    this.end = new ActivationEnd(this, host, timers, calls, mailbox);
+    this.life = new EntityLife(this, committing, creation, host.deliveries(), host.threads());
   }
 
   @Override
@@ -119,9 +123,7 @@ public final class LiveChild implements ChildContext, Movable {
 
   @Override
   public boolean isActive() {
-    return end.isStartingOrActive()
-        && host.runPermit().isValid()
-        && !replicatedLedger().terminating();
+    return end.isStartingOrActive() && hasRunPermit() && !replicatedLedger().terminating();
   }
 
   @Override
@@ -190,8 +192,7 @@ public final class LiveChild implements ChildContext, Movable {
    * @return false if it is to be terminated at once instead, as by another caller
    */
   public boolean terminateWithCommit() {
-    return (CallTransactions.isInCallOf(committing)
-            || NodeDeliveries.ledgerOf(this).backlog().outgoing() > 0)
+    return (CallTransactions.isInCallOf(committing) || currentLedger().backlog().outgoing() > 0)
         && ledger().terminate();
   }
 
@@ -215,22 +216,29 @@ public final class LiveChild implements ChildContext, Movable {
     }
   }
 
-  /** Whether it has terminated itself, and waits for its commit or its outbox. */
-  boolean isTerminating() {
-    return NodeDeliveries.ledgerOf(this).terminating();
+  @Override
+  public boolean isTerminating() {
+    return currentLedger().terminating();
   }
 
-  Ledger replicatedLedger() {
+  @Override
+  public Ledger currentLedger() {
+    StateKeeper state = keeper;
+    return state == null ? Ledger.EMPTY : state.ledger().get();
+  }
+
+  @Override
+  public Ledger replicatedLedger() {
     ChildLedger used = ledger;
     return used == null ? Ledger.EMPTY : used.scheduler().replicated();
   }
 
-  /** The plan from which the activation was created. */
+  @Override
   public ChildPlan plan() {
     return plan;
   }
 
-  /** The bean of which the child is an instance. */
+  @Override
   public SupervisedBean bean() {
     return plan.bean();
   }
@@ -241,8 +249,8 @@ public final class LiveChild implements ChildContext, Movable {
     return running != null && running.is(candidate);
   }
 
-  /** Whether it can be called. */
-  boolean isRunning() {
+  @Override
+  public boolean isRunning() {
     return end.isRunning();
   }
 
@@ -254,43 +262,50 @@ public final class LiveChild implements ChildContext, Movable {
     return resources;
   }
 
-  ChildHost host() {
-    return host;
-  }
-
   ChildCalls calls() {
     return calls;
+  }
+
+  Mailbox mailbox() {
+    return mailbox;
   }
 
   ChildTimers timers() {
     return timers;
   }
 
+  @Override
+  public boolean holdsResources() {
+    return !resources.isEmpty();
+  }
+
   public HeldEvents heldEvents() {
     return committing.events();
   }
 
-  CommittingInstance committing() {
-    return committing;
-  }
-
-  /** Created on first use, so that other children pay nothing. May block and throw. */
-  ChildLedger ledger() {
+  @Override
+  public ChildLedger ledger() {
     StateKeeper state = requireKeeper();
     synchronized (committing) {
       if (ledger == null) {
-        ledger = new ChildLedger(this, host, state);
+        ledger = new ChildLedger(
+            this,
+            committing,
+            state,
+            host.deliveries(),
+            host.threads(), host.failures());
       }
       return ledger;
     }
   }
 
-  Optional<ChildLedger> usedLedger() {
+  @Override
+  public Optional<ChildLedger> usedLedger() {
     return Optional.ofNullable(ledger);
   }
 
-  /** The keeper, with the saved record; a child without state gets one now. May block and throw. */
-  StateKeeper requireKeeper() {
+  @Override
+  public StateKeeper requireKeeper() {
     StateKeeper state = keeper;
     if (state == null) {
       state = new StateKeeper(
@@ -349,31 +364,44 @@ public final class LiveChild implements ChildContext, Movable {
     return end;
   }
 
-  // ---- ticks
+  // ---- reports to the entry
 
-  /** Replicates to all members that the ticks of a method have run up to the given time. */
-  CompletionStage<Boolean> recordTick(String method, Instant time) {
+  @Override
+  public CompletionStage<Boolean> recordTick(String method, Instant time) {
     return host.listener().tick(this, method, time);
   }
 
-  /** Records a tick and waits until it is replicated to all members; false if the tick must not run. */
-  boolean recordTickAndWait(String method, Instant time) {
-    try {
-      return recordTick(method, time).toCompletableFuture().get();
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException(failed);
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  /** As {@link ChildTimers#dispatchEvent}. */
-  void dispatchEvent(Method method, Object event) {
-    timers.dispatchEvent(method, event);
+  @Override
+  public CompletionStage<OptionalLong> reportUse() {
+    return host.listener().use(this);
   }
 
   // ---- calls
+
+  @Override
+  public boolean hasRunPermit() {
+    return host.runPermit().isValid();
+  }
+
+  @Override
+  public boolean isStoreRefusing() {
+    return host.isStoreRefusing();
+  }
+
+  @Override
+  public void enqueue(Delivery work) {
+    mailbox.add(work);
+  }
+
+  @Override
+  public void runInContext(Runnable task) {
+    lifecycle().run(task);
+  }
+
+  /** The instance as one keyed call or reliable message sees it. */
+  Instance deduplicating(CallIdentity identity) {
+    return new DeduplicatingInstance(committing, host.deliveries(), identity);
+  }
 
   /** The instance, while it can be called. */
   @Nullable
@@ -452,12 +480,12 @@ public final class LiveChild implements ChildContext, Movable {
 
   @Override
   public void hold() {
-    calls.hold();
+    mailbox.hold();
   }
 
   @Override
   public void resume() {
-    calls.resume();
+    mailbox.resume();
   }
 
   // ---- the end
@@ -471,7 +499,7 @@ public final class LiveChild implements ChildContext, Movable {
 
   /** Holds new calls, because the child is about to stop. Completes with whether all members have its state. */
   public CompletableFuture<Boolean> holdForStop() {
-    calls.holdForStop();
+    mailbox.holdForStop();
     return keeper == null
         ? CompletableFuture.completedFuture(false)
         : new StateOperations(this, keeper).save(true);
@@ -479,7 +507,12 @@ public final class LiveChild implements ChildContext, Movable {
 
   /** Resumes after {@link #holdForStop}. */
   public void cancelStop() {
-    calls.cancelStop();
+    mailbox.cancelStop();
+  }
+
+  @Override
+  public void endForReload() {
+    end.endForReload();
   }
 
   void stop() {

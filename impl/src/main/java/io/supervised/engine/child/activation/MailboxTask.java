@@ -37,13 +37,13 @@ public final class MailboxTask<T> implements Delivery {
   }
 
   /** Submits work that does not postpone the child's passivation. */
-  public static <T> MailboxTask<T> submit(LiveChild child, Supplier<T> work) {
+  public static <T> MailboxTask<T> submit(HostedChild child, Supplier<T> work) {
     return submit(child, false, work);
   }
 
   /** Submits work on the state. Completes with the result of its stage, or with false if the work is refused or throws. */
   static CompletableFuture<Boolean> submitSave(
-      LiveChild child, boolean onHold, Supplier<CompletionStage<Boolean>> work) {
+      HostedChild child, boolean onHold, Supplier<CompletionStage<Boolean>> work) {
     return submit(child, onHold, work)
         .result()
         .exceptionally(failed -> {
@@ -54,13 +54,13 @@ public final class MailboxTask<T> implements Delivery {
         .thenCompose(stage -> stage.orElseGet(() -> CompletableFuture.completedStage(false)));
   }
 
-  private static <T> MailboxTask<T> submit(LiveChild child, boolean onHold, Supplier<T> work) {
+  private static <T> MailboxTask<T> submit(HostedChild child, boolean onHold, Supplier<T> work) {
     MailboxTask<T> task = new MailboxTask<>(false, onHold, instance -> {
       AtomicReference<T> value = new AtomicReference<>();
-      child.lifecycle().run(() -> value.set(work.get()));
+      child.runInContext(() -> value.set(work.get()));
       return requireNonNull(value.get());
     });
-    child.calls().enqueue(task);
+    child.enqueue(task);
     return task;
   }
 

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.child.ledger.DeliveryClock;
 import io.supervised.engine.child.ledger.DeliveryRules;
@@ -14,6 +13,7 @@ import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.LossReport;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
+import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
@@ -66,7 +66,7 @@ public final class NodeDeliveries {
   private static final Duration LOSS_LISTED = Duration.ofDays(1);
   private static final Duration DELAY_LISTED = Duration.ofMinutes(6);
 
-  private final Collection<LiveChild> children;
+  private final Collection<? extends HostedChild> children;
   private final DeliveryClock time;
   private final Clock clock;
   private final Codec codec;
@@ -91,7 +91,7 @@ public final class NodeDeliveries {
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
   private @Nullable Instant parkedSince;
 
-  NodeDeliveries(Collection<LiveChild> children, Clock base, Codec codec) {
+  NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
     this.children = children;
     this.time = new DeliveryClock(base);
     this.clock = time.withZone(ZoneOffset.UTC);
@@ -157,6 +157,10 @@ public final class NodeDeliveries {
     return rules.computeIfAbsent(bean, type -> DeliveryRules.of(type, reportedAtDeployment -> {}));
   }
 
+  StoredOutcomes outcomes(Class<?> bean) {
+    return new StoredOutcomes(values(bean), codec);
+  }
+
   StateRules statelessRules() {
     return statelessRules;
   }
@@ -187,8 +191,7 @@ public final class NodeDeliveries {
 
   /** Begins the deliveries that are due after a test has advanced the time. */
   public void clockChanged() {
-    children.forEach(
-        child -> child.usedLedger().ifPresent(ledger -> ledger.scheduler().clockChanged()));
+
     clockListeners.forEach(Runnable::run);
   }
 
@@ -210,12 +213,8 @@ public final class NodeDeliveries {
   /** Whether no child is starting or stopping, and no active child has a delivery that is due or in flight. */
   public boolean isIdle() {
     return children.stream()
-        .allMatch(child -> child.isRunning() && ledgerOf(child).work().due() > clock.millis());
-  }
-
-  static Ledger ledgerOf(LiveChild child) {
-    StateKeeper keeper = child.keeper();
-    return keeper == null ? Ledger.EMPTY : keeper.ledger().get();
+        .allMatch(
+            child -> child.isRunning() && child.currentLedger().work().due() > clock.millis());
   }
 
   // ---- problems
@@ -283,8 +282,8 @@ public final class NodeDeliveries {
   /** The number of parked deliveries of each child of this node that has any. */
   public NavigableMap<String, Integer> parkedByChild() {
     NavigableMap<String, Integer> byChild = new TreeMap<>(parkedElsewhere.get());
-    for (LiveChild child : children) {
-      int parked = ledgerOf(child).work().parked();
+    for (HostedChild child : children) {
+      int parked = child.currentLedger().work().parked();
       if (parked > 0) {
         byChild.put(child.plan().name(), parked);
       }

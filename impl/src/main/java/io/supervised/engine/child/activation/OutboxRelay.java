@@ -1,5 +1,6 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
 import io.supervised.engine.child.ledger.MessageId;
@@ -30,8 +31,10 @@ final class OutboxRelay {
   /** An observer has no deadline, so one that runs for this long is reported. */
   private static final long SLOW_OBSERVER_MILLIS = 60_000;
 
-  private final LiveChild child;
+  private final HostedChild child;
+  private final ChildLedger ledger;
   private final NodeDeliveries node;
+  private final ChildThreads threads;
   private final Runnable onResult;
 
   /** The last attempt for each receiver, until the ledger has its result. */
@@ -51,9 +54,16 @@ final class OutboxRelay {
     }
   }
 
-  OutboxRelay(LiveChild child, NodeDeliveries node, Runnable onResult) {
+  OutboxRelay(
+      HostedChild child,
+      ChildLedger ledger,
+      NodeDeliveries node,
+      ChildThreads threads,
+      Runnable onResult) {
     this.child = child;
+    this.ledger = ledger;
     this.node = node;
+    this.threads = threads;
     this.onResult = onResult;
   }
 
@@ -61,7 +71,7 @@ final class OutboxRelay {
   void sendReleased(Backlog replicated) {
     List<Attempt> begun = new ArrayList<>();
     synchronized (this) {
-      Backlog latest = child.ledger().current().backlog();
+      Backlog latest = ledger.current().backlog();
       Iterator<PendingMessage> heads =
           replicated.heads(0).takeWhile(PendingMessage::isReleased).iterator();
       while (heads.hasNext()) {
@@ -99,7 +109,7 @@ final class OutboxRelay {
       }
       Attempts failed = failure == null
           ? null
-          : child.ledger().failures().ofAttempt(attempt.message, failure, begun).orElse(null);
+          : ledger.failures().ofAttempt(attempt.message, failure, begun).orElse(null);
       synchronized (this) {
         attempt.delivered = failed == null;
         attempt.failed = failed;
@@ -114,7 +124,7 @@ final class OutboxRelay {
       return node.transport().deliver(message);
     }
     CompletableFuture<Boolean> observed = new CompletableFuture<>();
-    child.host().threads().callbacks().execute(() -> {
+    threads.callbacks().execute(() -> {
       try {
         notifyObservers(message, route);
       } catch (RuntimeException | Error failed) {
@@ -130,9 +140,8 @@ final class OutboxRelay {
     String name = child.plan().name();
     EventDelivery delivery = new EventDelivery(
         id.stream() + "-" + id.sequence(), name, Instant.ofEpochMilli(stored.time()));
-    Object event = child.ledger().values().readEvent(stored.payload());
-    Future<?> report =
-        child.host().threads().schedule(() -> node.delayed().add(name, 1), SLOW_OBSERVER_MILLIS);
+    Object event = ledger.values().readEvent(stored.payload());
+    Future<?> report = threads.schedule(() -> node.delayed().add(name, 1), SLOW_OBSERVER_MILLIS);
     try {
       node.observers()
           .of(event, route.tags())

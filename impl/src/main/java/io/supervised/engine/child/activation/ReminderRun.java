@@ -24,7 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param done gets whether a method has run, successfully or not
  */
-record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) implements Delivery {
+record ReminderRun(
+    HostedChild child,
+    DeliveryContext context,
+    ChildLedger ledger,
+    NodeDeliveries node,
+    Consumer<Boolean> done)
+    implements Delivery {
 
   @Override
   public void refuse(Refusal reason) {
@@ -39,17 +45,17 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
   @Override
   public void perform(Instance instance) {
     Optional<PendingMessage> due =
-        child.ledger().current().nextLocal().filter(entry -> entry.nextAttempt() <= now());
-    if (due.isEmpty() || host.isStoreRefusing()) {
+        ledger.current().nextLocal().filter(entry -> entry.nextAttempt() <= now());
+    if (due.isEmpty() || child.isStoreRefusing()) {
       done.accept(false);
     } else {
-      child.lifecycle().run(() -> fire(due.get()));
+      child.runInContext(() -> fire(due.get()));
     }
   }
 
   private void fire(PendingMessage entry) {
     try {
-      host.deliveries().attemptStarted(child.bean(), entry);
+      node.attemptStarted(child.bean(), entry);
       Object result = invoke(entry);
       if (result instanceof HeldReply committed) {
         var unused =
@@ -68,14 +74,14 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
 
   private @Nullable Object invoke(PendingMessage entry)
       throws IllegalAccessException, InvocationTargetException {
-    ChildLedger ledger = child.ledger();
+
     StoredValues values = ledger.values();
     Receivers methods = entry.isUndeliverable()
-        ? host.deliveries().undeliverableMethods(child.bean().type())
+        ? node.undeliverableMethods(child.bean().type())
         : values.receivers();
     Object message = values.readMessage(entry.payload(), methods);
-    child.committing().awaitOutput();
-    Instance instance = child.calls().instrument(new Consuming(child, entry));
+    context.awaitOutput();
+    Instance instance = context.instrument(new Consuming(child, context, ledger, entry));
     if (!entry.isUndeliverable()) {
       return instance.invoke(methods.find(message), new Object[] {message});
     }
@@ -88,22 +94,22 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
     } finally {
       if (wasTerminating && !child.isTerminating()) {
         LedgerLog.LOG.terminationCancelled(child.plan().name());
-        child.committing().reload(); // restarts its work loop and timers
+        context.reload(); // restarts its work loop and timers
       }
     }
   }
 
   private void ended(PendingMessage entry, @Nullable Throwable failure) {
-    if (failure == null || host.deliveries().isUnconfirmed(failure)) {
+    if (failure == null || node.isUnconfirmed(failure)) {
       done.accept(failure == null);
       return;
     }
-    Attempts next = child.ledger().failures().of(entry, failure);
+    Attempts next = ledger.failures().of(entry, failure);
     long now = now();
     var unused = child
         .requireKeeper()
-        .amend(ledger ->
-            ledger.with(backlog -> backlog.update(entry, present -> present.failed(next, now))))
+        .amend(current ->
+            current.with(backlog -> backlog.update(entry, present -> present.failed(next, now))))
         .thenAccept(outcome -> done.accept(outcome.isSafe()));
   }
 
@@ -112,28 +118,24 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
   }
 
   /** If the method has cancelled or replaced the reminder, the id is gone and the receipt changes nothing. */
-  private record Consuming(LiveChild child, PendingMessage entry) implements ForwardingInstance {
-
-    @Override
-    public Instance instance() {
-      return child.committing();
-    }
+  private record Consuming(
+      HostedChild child, DeliveryContext instance, ChildLedger ledger, PendingMessage entry)
+      implements ForwardingInstance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
       StateKeeper keeper = child.requireKeeper();
-      int requests = child.ledger().terminationRequests();
-      return child.committing().commitEvenIfTerminating(method, arguments, (result, thrown) -> {
+      int requests = ledger.terminationRequests();
+      return instance.commitEvenIfTerminating(method, arguments, (result, thrown) -> {
         // What an @Undeliverable method returns to a terminating child must not be deleted with it.
         if (child.isTerminating()
-            && child.ledger().terminationRequests() == requests
+            && ledger.terminationRequests() == requests
             && keeper.hasChangedState()) {
-          keeper.ledger().change(ledger -> ledger.withTermination(false));
+          keeper.ledger().change(current -> current.withTermination(false));
         }
-        PendingMessage next =
-            entry.nextOccurrence(child.ledger().nextId(), child.now().toEpochMilli());
-        keeper.ledger().change(ledger -> ledger.with(backlog -> backlog.consume(entry, next)));
+        PendingMessage next = entry.nextOccurrence(ledger.nextId(), child.now().toEpochMilli());
+        keeper.ledger().change(current -> current.with(backlog -> backlog.consume(entry, next)));
       });
     }
   }

@@ -10,6 +10,8 @@ import io.supervised.engine.child.activation.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimedMethod;
+import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.timer.TimerClock;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,7 +26,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Records the runs of this node's {@code @Every} and {@code @Cron} methods, and runs one on an operator's request. Thread-safe. */
@@ -34,14 +38,37 @@ public final class ScheduledJobs {
 
   private record Job(String child, String method) {}
 
-  private final ChildHost host;
+  private final TimerClock clock;
+  private final CallChains chains;
+  private final ChildProblems problems;
+  private final BooleanSupplier monitored;
+  private final Function<String, Optional<ChildTimers>> timersOf;
   private final Set<Job> running = ConcurrentHashMap.newKeySet();
 
   /** Outlives activations, because a failed run often crashes its child. Oldest first. */
   private final Map<Job, JobRun> lastRuns = new LinkedHashMap<>();
 
-  ScheduledJobs(ChildHost host) {
-    this.host = host;
+  /**
+   * Creates an empty record.
+   *
+   * @param monitored whether the node has an admin endpoint
+   * @param timersOf finds the timers of a running child
+   */
+  ScheduledJobs(
+      TimerClock clock,
+      CallChains chains,
+      ChildProblems problems,
+      BooleanSupplier monitored,
+      Function<String, Optional<ChildTimers>> timersOf) {
+    this.clock = clock;
+    this.chains = chains;
+    this.problems = problems;
+    this.monitored = monitored;
+    this.timersOf = timersOf;
+  }
+
+  ScheduledWorkRunner runnerOf(HostedChild child) {
+    return new ScheduledWorkRunner(child, chains, problems, this);
   }
 
   /** The scheduled methods of a bean. */
@@ -53,21 +80,21 @@ public final class ScheduledJobs {
   }
 
   /** Runs a method once in the child's turn. Its schedule does not change. */
-  public MailboxTask<JobRun> runNow(LiveChild child, Method method) {
+  public MailboxTask<JobRun> runNow(HostedChild child, Method method) {
     MailboxTask<JobRun> task = new MailboxTask<>(true, false, instance -> {
       AtomicReference<JobRun> result = new AtomicReference<>();
-      ScheduledWorkRunner run = new ScheduledWorkRunner(child, host);
+      ScheduledWorkRunner run = runnerOf(child);
       run.execute(run.monitored(method.getName(), recorded(child, method, result::set)), instance);
       return requireNonNull(result.get());
     });
-    child.calls().enqueue(task);
+    child.enqueue(task);
     return task;
   }
 
-  Work recorded(LiveChild child, Method method, Consumer<JobRun> listener) {
+  Work recorded(HostedChild child, Method method, Consumer<JobRun> listener) {
     return instance -> {
       Job job = new Job(child.plan().name(), method.getName());
-      Instant started = host.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+      Instant started = clock.instant().truncatedTo(ChronoUnit.MILLIS);
       long begun = System.nanoTime();
       String failure = "";
       running.add(job);
@@ -96,8 +123,8 @@ public final class ScheduledJobs {
   }
 
   /** This costs a write, which neither a frequent {@code @Every} method nor a node without an admin endpoint should pay. */
-  private void replicate(LiveChild child, Method method, JobRun run) {
-    if (host.countsCalls()
+  private void replicate(HostedChild child, Method method, JobRun run) {
+    if (monitored.getAsBoolean()
         && child.bean().crons().stream().anyMatch(cron -> cron.method().equals(method))) {
       var unused = child.recordTick(run.tickKey(method.getName()), run.started());
     }
@@ -119,12 +146,11 @@ public final class ScheduledJobs {
   /** The jobs of a child of this node's segments, whether or not it is active. */
   public List<JobStatus> of(
       String child, SupervisedBean bean, Map<String, Instant> ticks, boolean passivated) {
-    Optional<LiveChild> live = host.find(child);
+    Optional<ChildTimers> live = timersOf.apply(child);
     List<JobStatus> jobs = new ArrayList<>();
     for (CronMethod cron : bean.crons()) {
       boolean scheduled = live.isPresent() || (passivated && cron.missed() == Cron.Missed.RUN_ONCE);
-      Optional<Instant> next =
-          scheduled ? cron.schedule().next(host.clock().instant()) : Optional.empty();
+      Optional<Instant> next = scheduled ? cron.schedule().next(clock.instant()) : Optional.empty();
       jobs.add(status(new Job(child, cron.name()), cron.expression(), ticks, next));
     }
     for (TimedMethod timed : bean.timers()) {
@@ -134,7 +160,7 @@ public final class ScheduledJobs {
           new Job(child, name),
           "every " + period,
           ticks,
-          live.flatMap(active -> active.timers().nextRun(name))));
+          live.flatMap(timers -> timers.nextRun(name))));
     }
     return jobs;
   }

@@ -9,7 +9,8 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 /** Runs scheduled work as a call without a caller. */
-record ScheduledWorkRunner(LiveChild child, ChildHost host) {
+record ScheduledWorkRunner(
+    HostedChild child, CallChains chains, ChildProblems problems, ScheduledJobs jobs) {
 
   /** A piece of scheduled work. */
   interface Work {
@@ -21,9 +22,9 @@ record ScheduledWorkRunner(LiveChild child, ChildHost host) {
     return instance -> {
       try {
         work.runOn(instance);
-        host.problems().runSucceeded(child.plan(), method);
+        problems.runSucceeded(child.plan(), method);
       } catch (InvocationTargetException | RuntimeException | Error thrown) {
-        host.problems().runFailed(child.plan(), method, thrown);
+        problems.runFailed(child.plan(), method, thrown);
         throw thrown;
       }
     };
@@ -31,14 +32,14 @@ record ScheduledWorkRunner(LiveChild child, ChildHost host) {
 
   /** The run of an {@code @Every} or {@code @Cron} method. */
   Work job(Method method) {
-    return monitored(method.getName(), host.jobs().recorded(child, method, run -> {}));
+    return monitored(method.getName(), jobs.recorded(child, method, run -> {}));
   }
 
   void execute(Work work, Instance instance) {
     if (child.isTerminating()) {
       return;
     }
-    CallChains.Link before = host.chains().enter(List.of(), child.plan().name());
+    CallChains.Link before = chains.enter(List.of(), child.plan().name());
     try {
       work.runOn(instance);
     } catch (InvocationTargetException thrown) {
@@ -46,7 +47,7 @@ record ScheduledWorkRunner(LiveChild child, ChildHost host) {
     } catch (IllegalAccessException | RuntimeException | Error thrown) {
       logFailure(thrown);
     } finally {
-      host.chains().leave(before);
+      chains.leave(before);
     }
   }
 

@@ -6,6 +6,7 @@ import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.StageExpiredException;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Delivery;
 import java.lang.reflect.Method;
@@ -18,7 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Ends the wait for the stage of an atomic method at the deadline of its call, because the child takes no other call meanwhile. */
-record StageDeadline(LiveChild child, Method method, CallMode mode) {
+record StageDeadline(HostedChild child, ChildThreads threads, Method method, CallMode mode) {
 
   /** Under load, each call begins just before its deadline. If all of them expired, the child would make no progress. */
   private static final long MIN_MILLIS = 1_000;
@@ -57,7 +58,7 @@ record StageDeadline(LiveChild child, Method method, CallMode mode) {
   private void expireAfter(Duration time, CompletableFuture<?> limited) {
     long millis = Math.max(MIN_MILLIS, TimeUnit.MILLISECONDS.convert(time));
     try {
-      Future<?> timer = child.host().threads().schedule(() -> expire(limited), millis);
+      Future<?> timer = threads.schedule(() -> expire(limited), millis);
       var unused = limited.whenComplete((value, thrown) -> timer.cancel(false));
     } catch (RejectedExecutionException nodeStopped) {
       ChildLog.LOG.trace("the stop timeout ends the call", nodeStopped);

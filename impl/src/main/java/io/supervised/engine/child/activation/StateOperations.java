@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The node's operations on the state of a running child. Each operation takes its turn among the calls. */
-public record StateOperations(LiveChild child, StateKeeper keeper) {
+public record StateOperations(HostedChild child, StateKeeper keeper) {
   /** A restart is the cure for a child that hangs, so the check before it must not wait for long. */
   private static final long CHECK_MILLIS = 1_000;
 
@@ -42,7 +42,7 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
   public Optional<CompletableFuture<WriteOutcome>> replace(Snapshot expected, Snapshot next) {
     Optional<CompletableFuture<WriteOutcome>> write = keeper.replace(expected, next);
     if (write.isPresent()) {
-      child.end().endForReload();
+      child.endForReload();
     }
     return write;
   }
@@ -54,7 +54,7 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
         boolean unchanged = keeper.isUnchanged();
         if (unchanged) {
           keeper.discard();
-          child.end().endForReload();
+          child.endForReload();
         } else {
           child.plan().state().discardNewerState();
         }

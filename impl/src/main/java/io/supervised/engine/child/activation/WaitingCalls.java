@@ -3,6 +3,7 @@ package io.supervised.engine.child.activation;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.Mailbox;
 import io.supervised.engine.child.mailbox.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class WaitingCalls implements Callee {
   private final SupervisedBean bean;
   private final int capacity;
   private final List<Delivery> waiting;
-  private @Nullable LiveChild next;
+  private @Nullable Mailbox next;
   private boolean closed;
 
   WaitingCalls(SupervisedBean bean, int capacity, List<Delivery> first) {
@@ -35,7 +36,7 @@ final class WaitingCalls implements Callee {
 
   @Override
   public void enqueue(Delivery call) {
-    LiveChild to;
+    Mailbox to;
     synchronized (this) {
       if (next == null && !closed && call.canRunOnNextInstance() && waiting.size() < capacity) {
         waiting.add(call);
@@ -46,7 +47,7 @@ final class WaitingCalls implements Callee {
     if (to == null) {
       call.refuse(Refusal.NOT_HERE);
     } else {
-      to.calls().enqueue(call);
+      to.add(call);
     }
   }
 
@@ -55,21 +56,23 @@ final class WaitingCalls implements Callee {
     return false;
   }
 
-  /** Passes the queued calls to the next activation; false if that is already stopping. */
-  boolean transferTo(LiveChild live) {
+  /** Passes the queued calls to the mailbox of the next activation; false if that is already stopping. */
+  boolean transferTo(Mailbox mailbox) {
     List<Delivery> concurrent;
     synchronized (this) {
       List<Delivery> exclusive =
           waiting.stream().filter(call -> !call.isConcurrent()).toList();
-      if (!live.calls().acceptFromPredecessor(exclusive)) {
+      if (!mailbox.acceptFromPredecessor(exclusive)) {
         return false;
       }
-      next = live;
+      next = mailbox;
       concurrent = waiting.stream().filter(Delivery::isConcurrent).toList();
       waiting.clear();
     }
-    concurrent.forEach(live.calls()::enqueue);
-    live.calls().begin();
+    concurrent.forEach(mailbox::add);
+    if (mailbox.enter()) { // leaving starts the accepted calls
+      mailbox.leave();
+    }
     return true;
   }
 

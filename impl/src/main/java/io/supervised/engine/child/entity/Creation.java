@@ -1,13 +1,18 @@
 package io.supervised.engine.child.entity;
 
 import io.supervised.engine.child.commit.CommitContext;
+import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.state.WriteOutcome;
+import java.time.Duration;
 
 /**
  * Tracks whether the entity of an activation exists. An entity with {@code @Creates} methods is started before it does, and the first write of its
  * state creates it. The activation therefore writes nothing until such a method commits. Thread-safe.
  */
 public final class Creation implements CommitContext.Existence {
+
+  /** How long an entity that has not been created waits for the call that has started it. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private enum Phase {
     UNREAD,
@@ -40,6 +45,11 @@ public final class Creation implements CommitContext.Existence {
   @Override
   public boolean isPending() {
     return phase == Phase.PENDING;
+  }
+
+  /** Whether a call must be refused because the entity does not exist and the call would not create it. May run application code. */
+  public boolean refuses(Delivery call) {
+    return isPending() && call.hasCaller() && !call.mayCreate();
   }
 
   /** Whether all members are known to have the entity. */

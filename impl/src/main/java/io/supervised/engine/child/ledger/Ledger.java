@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param senders the last sequence number that the child has applied of each stream
  * @param terminating whether the child has terminated itself, which takes effect once its outbox is empty
  */
-public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boolean terminating) {
+public record Ledger(
+    Backlog backlog, RecentReceipts keys, RecentReceipts senders, boolean terminating) {
 
   public static final Ledger EMPTY =
-      new Ledger(Backlog.EMPTY, ReceiptLog.EMPTY, ReceiptLog.EMPTY, false);
+      new Ledger(Backlog.EMPTY, RecentReceipts.EMPTY, RecentReceipts.EMPTY, false);
 
   /** Reads a record that needs no page, such as one of a backup. */
   public static Ledger of(Snapshot record) {
@@ -53,10 +54,10 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
    * acknowledgement sends again, and the next child of that name must not apply the message a second time.
    */
   public static Ledger remainderOf(Snapshot record) {
-    ReceiptLog log = withoutPage(record).senders;
+    RecentReceipts log = withoutPage(record).senders;
     long forgotten = Math.max(log.forgottenUntil(), log.chain().newest());
     return EMPTY.with(
-        ReceiptKind.SENDER, new ReceiptLog(ReceiptLog.Chain.NONE, forgotten, log.tail()));
+        ReceiptKind.SENDER, new RecentReceipts(RecentReceipts.Chain.NONE, forgotten, log.tail()));
   }
 
   /** Whether the child of a record has committed its own termination. */
@@ -103,11 +104,11 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
     return backlog.size() == 0 && keys.isEmpty() && senders.isEmpty() && !terminating;
   }
 
-  public ReceiptLog log(ReceiptKind kind) {
+  public RecentReceipts log(ReceiptKind kind) {
     return kind == ReceiptKind.KEY ? keys : senders;
   }
 
-  public Ledger with(ReceiptKind kind, ReceiptLog log) {
+  public Ledger with(ReceiptKind kind, RecentReceipts log) {
     return kind == ReceiptKind.KEY
         ? new Ledger(backlog, log, senders, terminating)
         : new Ledger(backlog, keys, log, terminating);
@@ -124,7 +125,7 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
   /** What the next child of the name takes over from one whose termination cannot wait: the outbox, and the receipts of messages. */
   public Ledger ofSuccessor() {
     return new Ledger(
-        backlog.without(PendingMessage::isReminder), ReceiptLog.EMPTY, senders, false);
+        backlog.without(PendingMessage::isReminder), RecentReceipts.EMPTY, senders, false);
   }
 
   /** Whether the outbox has a durable event. */

@@ -126,7 +126,7 @@ final class LedgerCodec {
     out.writeUTF(message.attempts().lastFailure());
   }
 
-  private static void write(ReceiptLog log, WireOutput out) {
+  private static void write(RecentReceipts log, WireOutput out) {
     out.writeBoolean(!log.isEmpty());
     if (!log.isEmpty()) {
       out.writeLong(log.chain().head());
@@ -218,12 +218,12 @@ final class LedgerCodec {
     };
   }
 
-  private static ReceiptLog log(WireInput in) throws IOException {
+  private static RecentReceipts log(WireInput in) throws IOException {
     return in.readBoolean()
-        ? new ReceiptLog(
-            new ReceiptLog.Chain(in.readLong(), in.readInt(), in.readInt(), in.readLong()),
+        ? new RecentReceipts(
+            new RecentReceipts.Chain(in.readLong(), in.readInt(), in.readInt(), in.readLong()),
             in.readLong(),
             in.readBytes())
-        : ReceiptLog.EMPTY;
+        : RecentReceipts.EMPTY;
   }
 }

@@ -26,7 +26,7 @@ public final class ReceiptArchive {
     void write(Map<String, byte[]> pages);
 
     /** Replicates the child's record with this log. */
-    void commit(ReceiptLog log);
+    void commit(RecentReceipts log);
 
     /** Reports receipts that were dropped before the end of their retention. */
     void evicted(int receipts);
@@ -35,7 +35,7 @@ public final class ReceiptArchive {
   }
 
   private final ReceiptKind kind;
-  private final DeliveryRules rules;
+  private final ReceiptRetention retention;
   private final Storage storage;
   private final Deque<ReceiptPage> pages = new ArrayDeque<>();
   private final Map<UUID, ReceiptPage> index = new HashMap<>();
@@ -43,9 +43,10 @@ public final class ReceiptArchive {
   private long bytes;
   private long forgottenUntil;
 
-  public ReceiptArchive(ReceiptKind kind, DeliveryRules rules, Storage storage, ReceiptLog log) {
+  public ReceiptArchive(
+      ReceiptKind kind, DeliveryRules rules, Storage storage, RecentReceipts log) {
     this.kind = kind;
-    this.rules = rules;
+    this.retention = ReceiptRetention.of(kind, rules);
     this.storage = storage;
     forgottenUntil = log.forgottenUntil();
     ReceiptPage.load(kind, log.chain(), storage::read).forEach(this::append);
@@ -62,7 +63,7 @@ public final class ReceiptArchive {
     page.receipts().forEach(receipt -> index.put(receipt.id(), page));
   }
 
-  public Optional<Receipt> find(ReceiptLog log, UUID id) {
+  public Optional<Receipt> find(RecentReceipts log, UUID id) {
     return Receipt.find(log.receipts(), id)
         .or(() ->
             Optional.ofNullable(index.get(id)).flatMap(page -> Receipt.find(page.receipts(), id)));
@@ -74,8 +75,8 @@ public final class ReceiptArchive {
   }
 
   /** Archives the tail if it is full, and drops the pages that are expired or beyond the size limit. */
-  public void compact(ReceiptLog log, long now) {
-    long expiry = now - kind.retention(rules);
+  public void compact(RecentReceipts log, long now) {
+    long expiry = now - retention.millis();
     boolean full = log.tail().length >= PAGE_BYTES;
     if (!full && (pages.isEmpty() || log.chain().newest() >= expiry)) {
       return;
@@ -86,8 +87,8 @@ public final class ReceiptArchive {
     long newest =
         archived.stream().mapToLong(Receipt::time).reduce(log.chain().newest(), Math::max);
     Map<String, byte[]> emptied = dropOldest(expiry);
-    storage.commit(new ReceiptLog(
-        new ReceiptLog.Chain(head(), pages.size(), slots, newest),
+    storage.commit(new RecentReceipts(
+        new RecentReceipts.Chain(head(), pages.size(), slots, newest),
         forgottenUntil,
         full ? new byte[0] : log.tail()));
     storage.write(emptied); // after the record has ceased to
@@ -125,7 +126,7 @@ public final class ReceiptArchive {
       int retained =
           (int) current.stream().filter(receipt -> receipt.time() >= expiry).count();
       if (retained > 0) {
-        if (bytes <= kind.maxBytes(rules) || pages.size() == 1) {
+        if (bytes <= retention.maxBytes() || pages.size() == 1) {
           break;
         }
         storage.evicted(retained);

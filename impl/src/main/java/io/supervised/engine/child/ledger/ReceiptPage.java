@@ -45,7 +45,7 @@ public record ReceiptPage(int slot, byte[] bytes) {
 
   /** Reads the pages of a chain, the oldest first. If one is missing, the result lacks it and all older ones. */
   static Deque<ReceiptPage> load(
-      ReceiptKind kind, ReceiptLog.Chain chain, Function<String, byte[]> reader) {
+      ReceiptKind kind, RecentReceipts.Chain chain, Function<String, byte[]> reader) {
     Map<Long, ReceiptPage> byId = new HashMap<>();
     for (int slot = 0; slot < chain.slots(); slot++) {
       ReceiptPage page = new ReceiptPage(slot, reader.apply(kind.page(slot)));
@@ -75,15 +75,16 @@ public record ReceiptPage(int slot, byte[] bytes) {
       return record;
     }
     for (ReceiptKind kind : ReceiptKind.values()) {
-      ReceiptLog log = ledger.log(kind);
+      RecentReceipts log = ledger.log(kind);
       Deque<ReceiptPage> pages = load(kind, log.chain(), reader);
       ByteArrayOutputStream all = new ByteArrayOutputStream();
       pages.forEach(page -> all.write(page.bytes, HEADER, page.bytes.length - HEADER));
       all.writeBytes(log.tail());
       // Pages that are missing here stay missing, so that the child reports them.
-      ReceiptLog.Chain missing = new ReceiptLog.Chain(
+      RecentReceipts.Chain missing = new RecentReceipts.Chain(
           0, log.chain().pages() - pages.size(), 0, log.chain().newest());
-      ledger = ledger.with(kind, new ReceiptLog(missing, log.forgottenUntil(), all.toByteArray()));
+      ledger =
+          ledger.with(kind, new RecentReceipts(missing, log.forgottenUntil(), all.toByteArray()));
     }
     return ledger.replaceIn(record);
   }

@@ -20,6 +20,11 @@ public interface Delivery {
     return Optional.empty();
   }
 
+  /** Whether it is a call or a message, as opposed to work of the node itself. */
+  default boolean hasCaller() {
+    return identity() != null || method().isPresent();
+  }
+
   /** The time until the deadline of its caller; empty if no caller waits for it. */
   default Optional<Duration> timeLeft() {
     return Optional.empty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ReceiptArchiveTest implements ReceiptArchive.Storage {
   private final Map<String, byte[]> pages = new HashMap<>();
-  private ReceiptLog log = ReceiptLog.EMPTY;
+  private RecentReceipts log = RecentReceipts.EMPTY;
   private int written;
   private int evicted;
   private int missing;
@@ -31,7 +31,7 @@ class ReceiptArchiveTest implements ReceiptArchive.Storage {
   }
 
   @Override
-  public void commit(ReceiptLog next) {
+  public void commit(RecentReceipts next) {
     if (commitFails) {
       throw new IllegalStateException("lease lost");
     }

@@ -9,8 +9,8 @@ import java.util.List;
  * @param tail encoded receipts, the oldest first
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record ReceiptLog(Chain chain, long forgottenUntil, byte[] tail) {
-  static final ReceiptLog EMPTY = new ReceiptLog(Chain.NONE, 0, new byte[0]);
+public record RecentReceipts(Chain chain, long forgottenUntil, byte[] tail) {
+  static final RecentReceipts EMPTY = new RecentReceipts(Chain.NONE, 0, new byte[0]);
 
   /**
    * The retained {@link ReceiptPage}s.
@@ -32,10 +32,10 @@ public record ReceiptLog(Chain chain, long forgottenUntil, byte[] tail) {
   }
 
   /** Appends a receipt. Those with the same id, and those before {@code expiry}, leave the tail. */
-  public ReceiptLog add(Receipt receipt, long expiry) {
+  public RecentReceipts add(Receipt receipt, long expiry) {
     List<Receipt> receipts = receipts();
     receipts.removeIf(each -> each.id().equals(receipt.id()) || each.time() < expiry);
     receipts.add(receipt);
-    return new ReceiptLog(chain, forgottenUntil, Receipt.write(receipts));
+    return new RecentReceipts(chain, forgottenUntil, Receipt.write(receipts));
   }
 }
