@@ -1,7 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.child.activation.NodeDeliveries;
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.LedgerLog;

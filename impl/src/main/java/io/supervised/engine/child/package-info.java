@@ -4,7 +4,7 @@
  * stop requests and reports the outcome to an {@link io.supervised.engine.child.activation.ActivationListener}.
  *
  * <p>{@link io.supervised.engine.child.activation.ChildHost} holds one {@link io.supervised.engine.child.activation.LiveChild} per activation. Calls,
- * timers ({@code ChildTimers}) and the node's own work ({@link io.supervised.engine.child.activation.MailboxTask}) wait in its {@code Mailbox}.
+ * timers ({@code ChildTimers}) and the node's own work ({@link io.supervised.engine.child.MailboxTask}) wait in its {@code Mailbox}.
  * After a call, {@code commit.CallCommit} decides whether to commit or roll back, and {@code commit.StateKeeper} writes the state.
  * {@code ChildLedger} holds the reminders, outgoing messages and receipts that are committed with it.
  *

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.ChildState;
 import io.supervised.engine.call.broadcast.EventTraffic;
-import io.supervised.engine.child.activation.NodeDeliveries;
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;

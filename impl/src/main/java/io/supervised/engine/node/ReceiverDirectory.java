@@ -1,8 +1,8 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.activation.NodeDeliveries;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import java.util.List;

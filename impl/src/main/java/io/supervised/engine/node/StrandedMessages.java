@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.activation.NodeDeliveries;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;

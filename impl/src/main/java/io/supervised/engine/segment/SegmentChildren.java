@@ -54,12 +54,12 @@ public interface SegmentChildren {
     return false;
   }
 
-  /** As {@link io.supervised.engine.child.activation.EntityLife#closeForEvents}; false if the activation has ended. */
+  /** As {@link io.supervised.engine.child.entity.EntityLife#closeForEvents}; false if the activation has ended. */
   default boolean closeForEvents(String child, Token token) {
     return true;
   }
 
-  /** As {@link io.supervised.engine.child.activation.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
+  /** As {@link io.supervised.engine.child.entity.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
   default CompletionStage<Boolean> terminateAfterEvents(
       String child, Token token, boolean awaited) {
     return CompletableFuture.completedStage(false);

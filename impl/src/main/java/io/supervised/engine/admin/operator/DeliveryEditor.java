@@ -1,9 +1,9 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.child.activation.DeliveryOperations;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.activation.MailboxTask;
+import io.supervised.engine.child.delivery.DeliveryOperations;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.PendingWork;

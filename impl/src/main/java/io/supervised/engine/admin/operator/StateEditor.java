@@ -3,9 +3,9 @@ package io.supervised.engine.admin.operator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.child.MailboxTask;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.activation.MailboxTask;
-import io.supervised.engine.child.activation.StateOperations;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateJson;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.child.activation.MailboxTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;

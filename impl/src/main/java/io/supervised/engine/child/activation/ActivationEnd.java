@@ -9,6 +9,7 @@ import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Mailbox;
+import io.supervised.engine.child.timer.ChildTimers;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;

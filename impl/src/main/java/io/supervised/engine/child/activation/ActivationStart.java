@@ -2,11 +2,13 @@ package io.supervised.engine.child.activation;
 
 import io.supervised.Durability;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.timer.ChildTimers;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;

@@ -45,7 +45,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
-final class ChildCalls implements Callee {
+public final class ChildCalls implements Callee {
 
   private final LiveChild child;
   private final ChildHost host;

@@ -11,6 +11,8 @@ import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.delivery.ChildLedger;
+import io.supervised.engine.child.delivery.DeliveryContext;
 import io.supervised.engine.child.entity.Creation;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;

@@ -8,6 +8,7 @@ import io.supervised.Reminder;
 import io.supervised.Scheduled;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
@@ -15,12 +16,17 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.delivery.ChildLedger;
+import io.supervised.engine.child.delivery.DeduplicatingInstance;
 import io.supervised.engine.child.entity.Creation;
+import io.supervised.engine.child.entity.EntityActivation;
+import io.supervised.engine.child.entity.EntityLife;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Mailbox;
+import io.supervised.engine.child.timer.ChildTimers;
 import io.supervised.engine.child.watch.StateVersion;
 import java.time.Duration;
 import java.time.Instant;
@@ -262,7 +268,7 @@ public final class LiveChild implements EntityActivation, Movable {
     return resources;
   }
 
-  ChildCalls calls() {
+  public ChildCalls calls() {
     return calls;
   }
 
@@ -289,11 +295,7 @@ public final class LiveChild implements EntityActivation, Movable {
     synchronized (committing) {
       if (ledger == null) {
         ledger = new ChildLedger(
-            this,
-            committing,
-            state,
-            host.deliveries(),
-            host.threads(), host.failures());
+            this, committing, state, host.deliveries(), host.threads(), host.failures());
       }
       return ledger;
     }

@@ -4,6 +4,7 @@ import io.supervised.Deadline;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.StageExpiredException;
 import io.supervised.engine.child.executor.ChildThreads;

@@ -1,6 +1,7 @@
 package io.supervised.engine.child.activation;
 
 import io.supervised.Durability;
+import io.supervised.engine.child.StateOperations;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

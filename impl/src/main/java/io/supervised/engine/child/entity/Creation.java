@@ -12,7 +12,7 @@ import java.time.Duration;
 public final class Creation implements CommitContext.Existence {
 
   /** How long an entity that has not been created waits for the call that has started it. */
-  public static final Duration TIMEOUT = Duration.ofSeconds(1);
+  static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private enum Phase {
     UNREAD,

@@ -1,9 +1,9 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.Token;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.activation.StateOperations;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.core.State;

@@ -2,8 +2,8 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.Token;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.activation.ChildHost;
-import io.supervised.engine.child.activation.StateOperations;
 import io.supervised.engine.registry.Version;
 import java.util.concurrent.atomic.AtomicLong;
 

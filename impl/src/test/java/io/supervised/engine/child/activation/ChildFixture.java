@@ -49,19 +49,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one child on real threads, with a list of its events and a latch on which stuck code waits. */
-final class ChildFixture implements ActivationListener, StateWriter, AutoCloseable {
+public final class ChildFixture implements ActivationListener, StateWriter, AutoCloseable {
 
   static final ClusterNode NODE = new ClusterNode("here", new UUID(0, 1));
   static final Token TOKEN = new Token(1, "p", 1, 0);
   static final int MAILBOX = 10;
   static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
-  final List<String> events = new CopyOnWriteArrayList<>();
+  public final List<String> events = new CopyOnWriteArrayList<>();
   final CountDownLatch release = new CountDownLatch(1);
   final AtomicBoolean permitted = new AtomicBoolean(true);
   final AtomicBoolean failLoopThreads = new AtomicBoolean();
-  final List<Instant> recordedTicks = new CopyOnWriteArrayList<>();
-  final AtomicBoolean mayTick = new AtomicBoolean(true);
+  public final List<Instant> recordedTicks = new CopyOnWriteArrayList<>();
+  public final AtomicBoolean mayTick = new AtomicBoolean(true);
   /** The state that the last activation saved for the next one. */
   volatile Snapshot savedState = Snapshot.NONE;
   /** Completes with whether a written state has reached all members. */
@@ -70,14 +70,14 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
   volatile boolean holdsReplies;
 
   /** The cause with which the last activation ended. */
-  volatile @Nullable Throwable cause;
+  public volatile @Nullable Throwable cause;
 
   private final ScheduledExecutorService timer;
   private final ChildThreads threads;
   private final ChildHost host;
   private final ChildPlan plan;
 
-  ChildFixture(Class<?> type, InstanceFactory factory) {
+  public ChildFixture(Class<?> type, InstanceFactory factory) {
     this(type, factory, BeanPolicy.DEFAULT);
   }
 
@@ -109,7 +109,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
   }
 
   /** Creates a fixture whose time is controlled by the test. */
-  ChildFixture(SupervisedBean bean, Map<String, Instant> ticks, ManualScheduler time) {
+  public ChildFixture(SupervisedBean bean, Map<String, Instant> ticks, ManualScheduler time) {
     this(bean, Optional.empty(), ticks, time, time.withZone(ZoneOffset.UTC));
   }
 
@@ -148,7 +148,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
   }
 
   /** Creates a fixture that passes itself to the constructor of the bean. */
-  static ChildFixture of(Class<?> type, Function<ChildFixture, Object> constructor) {
+  public static ChildFixture of(Class<?> type, Function<ChildFixture, Object> constructor) {
     return of(type, constructor, BeanPolicy.DEFAULT);
   }
 
@@ -188,16 +188,16 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
     return fixture;
   }
 
-  void start() {
+  public void start() {
     host.start(plan, TOKEN, NODE);
   }
 
-  void stop() {
+  public void stop() {
     stop(TOKEN);
   }
 
   /** Delivers an event to an observer method of the child. */
-  void dispatchEvent(Method method, Object event) {
+  public void dispatchEvent(Method method, Object event) {
     method.setAccessible(true);
     host.dispatchEvent(plan.bean().type(), method, event);
   }
@@ -242,7 +242,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
   }
 
   /** Calls a method without parameters and waits until its outcome is in {@code events}. */
-  void call(String method) {
+  public void call(String method) {
     long before = completedCalls(method);
     begin(method);
     await().atMost(SOON).until(() -> completedCalls(method) > before);
@@ -261,7 +261,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
     }
   }
 
-  LiveChild running() {
+  public LiveChild running() {
     await().atMost(SOON).untilAsserted(() -> assertThat(host.find("child")).isPresent());
     return host.find("child").orElseThrow();
   }
@@ -286,7 +286,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
   }
 
   /** A call whose outcome is added to {@code events} as {@code name: result} or {@code name: failure}. */
-  Delivery call(String name, Method method) {
+  public Delivery call(String name, Method method) {
     method.setAccessible(true);
     return new Delivery() {
       @Override
@@ -340,7 +340,7 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
     };
   }
 
-  static Instance instance(Object object, List<String> events) {
+  public static Instance instance(Object object, List<String> events) {
     return new Instance() {
       @Override
       public @Nullable Object invoke(Method method, @Nullable Object[] arguments)

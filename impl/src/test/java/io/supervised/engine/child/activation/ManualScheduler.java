@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** A clock that a test advances manually, and a scheduler driven by it. Due tasks run on the test thread. */
-final class ManualScheduler extends ScheduledThreadPoolExecutor implements InstantSource {
+public final class ManualScheduler extends ScheduledThreadPoolExecutor implements InstantSource {
 
   private static final long FAR_FUTURE_DAYS = 10_000;
 
@@ -22,7 +22,7 @@ final class ManualScheduler extends ScheduledThreadPoolExecutor implements Insta
   private final List<Due> waiting = new ArrayList<>();
   private Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
-  ManualScheduler() {
+  public ManualScheduler() {
     super(1);
   }
 
@@ -40,17 +40,17 @@ final class ManualScheduler extends ScheduledThreadPoolExecutor implements Insta
   }
 
   /** Whether any task is scheduled. */
-  synchronized boolean hasPendingTasks() {
+  public synchronized boolean hasPendingTasks() {
     return waiting.stream().anyMatch(due -> !due.task().isDone());
   }
 
   /** Shifts the clock without changing the remaining delays of scheduled tasks. */
-  synchronized void shiftWallClock(Duration by) {
+  public synchronized void shiftWallClock(Duration by) {
     now = now.plus(by);
     waiting.replaceAll(due -> new Due(due.time().plus(by), due.task()));
   }
 
-  void advance(Duration time) {
+  public void advance(Duration time) {
     Instant end = instant().plus(time);
     Optional<Due> next = next(end);
     while (next.isPresent()) {

@@ -1,4 +1,4 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,9 @@ import io.supervised.ChildContext;
 import io.supervised.Every;
 import io.supervised.Scheduled;
 import io.supervised.engine.base.stub.AnnotatedMethods;
+import io.supervised.engine.child.activation.ChildFixture;
+import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.activation.ManualScheduler;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimerRules;

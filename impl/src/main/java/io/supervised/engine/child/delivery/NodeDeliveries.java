@@ -1,11 +1,11 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.child.ledger.DeliveryClock;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
@@ -91,7 +91,7 @@ public final class NodeDeliveries {
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
   private @Nullable Instant parkedSince;
 
-  NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
+  public NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
     this.children = children;
     this.time = new DeliveryClock(base);
     this.clock = time.withZone(ZoneOffset.UTC);
@@ -145,7 +145,7 @@ public final class NodeDeliveries {
     }
   }
 
-  Receivers undeliverableMethods(Class<?> bean) {
+  public Receivers undeliverableMethods(Class<?> bean) {
     return undeliverable.computeIfAbsent(bean, Receivers::ofUndeliverable);
   }
 
@@ -161,11 +161,11 @@ public final class NodeDeliveries {
     return new StoredOutcomes(values(bean), codec);
   }
 
-  StateRules statelessRules() {
+  public StateRules statelessRules() {
     return statelessRules;
   }
 
-  void markUnconfirmed(Throwable thrown) {
+  public void markUnconfirmed(Throwable thrown) {
     unconfirmed.add(thrown);
   }
 
@@ -266,7 +266,7 @@ public final class NodeDeliveries {
     return LedgerLog.LOG.stranded(messages, example);
   }
 
-  List<Problem> problems() {
+  public List<Problem> problems() {
     return Stream.of(
             parked(),
             delayed.problem(),

@@ -1,9 +1,10 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.entity;
 
+import io.supervised.engine.child.MailboxTask;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.StateKeeper;
-import io.supervised.engine.child.entity.Creation;
-import io.supervised.engine.child.entity.Presence;
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
@@ -46,7 +47,7 @@ public final class EntityLife {
   private volatile boolean refusesEvents;
   private @Nullable CompletableFuture<OptionalLong> recording;
 
-  EntityLife(
+  public EntityLife(
       EntityActivation child,
       CommitContext commits,
       Creation creation,
@@ -100,7 +101,7 @@ public final class EntityLife {
   }
 
   /** Whether the entry alone does not tell that the entity exists. */
-  boolean dependsOnRecord() {
+  public boolean dependsOnRecord() {
     return !creation.isReplicated()
         || isPastExpiry()
         || (!deliveries.observers().all().isEmpty() && child.bean().entity().isPresent());
@@ -112,7 +113,7 @@ public final class EntityLife {
   }
 
   /** The time until an activation that has been idle for this long must end, whatever its idle timeout; empty if there is no such time. */
-  Optional<Duration> untilEnd(long idleNanos) {
+  public Optional<Duration> untilEnd(long idleNanos) {
     return creation.isPending()
         ? Optional.of(Creation.TIMEOUT.minusNanos(idleNanos))
         : untilExpiry().filter(any -> hasNoWork());
@@ -149,7 +150,7 @@ public final class EntityLife {
    * Makes sure that the next holder does not take an entity that is about to be used for idle. Blocks for one write if the entry does not cover the
    * present time. Returns false if that write is not confirmed, or the entity has expired.
    */
-  boolean recordUse() {
+  public boolean recordUse() {
     if (child.bean().expiry().isPresent() && now() > recordedUntil && !extendRecord()) {
       return false;
     }
@@ -209,7 +210,7 @@ public final class EntityLife {
   }
 
   /** Called under the lock of the ledger. */
-  void checkAcceptsEvents() {
+  public void checkAcceptsEvents() {
     if (refusesEvents) {
       throw commits.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
     }
@@ -232,7 +233,7 @@ public final class EntityLife {
    * Whether a receiver of the last messages of an entity has not answered, possibly because it waits for that entity, or its last durable events
    * are overdue.
    */
-  boolean isStalled() {
+  public boolean isStalled() {
     Ledger replicated = child.replicatedLedger();
     if (replicated.terminating() && replicated.hasEvents() && !isAboutToEnd()) {
       return true;
@@ -251,7 +252,7 @@ public final class EntityLife {
    *
    * @return whether the call is to be sent again
    */
-  boolean makeWayFor(Delivery call) {
+  public boolean makeWayFor(Delivery call) {
     boolean cancellable =
         !deliveries.undeliverableMethods(child.bean().type()).methods().isEmpty();
     boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;

@@ -1,5 +1,7 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.entity;
 
+import io.supervised.engine.child.HostedChild;
+import io.supervised.engine.child.delivery.ChildLedger;
 import io.supervised.engine.child.ledger.Ledger;
 import java.util.Optional;
 import java.util.OptionalLong;

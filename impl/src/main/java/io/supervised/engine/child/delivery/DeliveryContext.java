@@ -1,4 +1,4 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallReceipt;

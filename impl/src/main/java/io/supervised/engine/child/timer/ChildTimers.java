@@ -1,8 +1,8 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
 import io.supervised.Scheduled;
 import io.supervised.engine.base.retry.Backoff;
-import io.supervised.engine.child.activation.ScheduledWorkRunner.Work;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.TimedMethod;
@@ -12,7 +12,7 @@ import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
-import io.supervised.engine.child.timer.TimerClock;
+import io.supervised.engine.child.timer.ScheduledWorkRunner.Work;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
-final class ChildTimers {
+public final class ChildTimers {
 
   private final HostedChild child;
   private final ChildThreads threads;
@@ -42,7 +42,8 @@ final class ChildTimers {
   private volatile boolean started;
   private volatile boolean stopped;
 
-  ChildTimers(HostedChild child, ChildThreads threads, TimerClock clock, ScheduledJobs jobs) {
+  public ChildTimers(
+      HostedChild child, ChildThreads threads, TimerClock clock, ScheduledJobs jobs) {
     this.child = child;
     this.threads = threads;
     this.clock = clock;
@@ -54,7 +55,7 @@ final class ChildTimers {
   }
 
   /** Starts the timers that the bean declares; called when the child has become active. */
-  void begin(List<TimedMethod> methods, List<CronMethod> crons, Instant deployed) {
+  public void begin(List<TimedMethod> methods, List<CronMethod> crons, Instant deployed) {
     Map<String, TimerEntry> byName = new HashMap<>();
     for (TimedMethod each : methods) {
       byName.put(
@@ -78,7 +79,7 @@ final class ChildTimers {
     return Optional.ofNullable(periodic.get(method)).flatMap(TimerEntry::dueAt);
   }
 
-  Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
+  public Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
     Duration checked = TimerRules.delay(delay);
     Runnable given = TimerRules.task(task);
     return new TimerEntry(
@@ -86,7 +87,7 @@ final class ChildTimers {
         .scheduleAfter(checked);
   }
 
-  Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
+  public Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
     Duration checked = TimerRules.period(period);
     Runnable given = TimerRules.task(task);
     return new TimerEntry(
@@ -97,7 +98,7 @@ final class ChildTimers {
   }
 
   /** Passes an event to a method of the bean, as soon as the child is active and idle and has received all earlier events. */
-  void dispatchEvent(Method method, Object event) {
+  public void dispatchEvent(Method method, Object event) {
     eventQueue().enqueue(instance -> instance.invoke(method, new Object[] {event}));
   }
 
@@ -109,12 +110,12 @@ final class ChildTimers {
     return eventQueue;
   }
 
-  void runInTurn(Runnable task) {
+  public void runInTurn(Runnable task) {
     new TimerEntry(instance -> task.run(), null, Source.ENGINE).scheduleAfter(Duration.ZERO);
   }
 
   /** Saves the state periodically. */
-  void saveEvery(Duration period, StateKeeper keeper) {
+  public void saveEvery(Duration period, StateKeeper keeper) {
     new TimerEntry(
             instance -> {
               var unused = keeper.save();
@@ -125,19 +126,19 @@ final class ChildTimers {
   }
 
   /** Cancels the tasks that the instance has scheduled, because another instance replaces it. */
-  void cancelTasks() {
+  public void cancelTasks() {
     allDue().stream().filter(timed -> timed.source == Source.INSTANCE).forEach(TimerEntry::cancel);
   }
 
   /** Cancels all scheduled work and starts no further run. */
-  void end() {
+  public void end() {
     stopped = true;
     allDue().forEach(TimerEntry::cancel);
     cronTimers.forEach(CronTimer::end);
   }
 
   /** The time until each timer of the application is due; zero or less until it has run. */
-  Stream<Duration> remainingTimes() {
+  public Stream<Duration> remainingTimes() {
     if (!started) {
       return Stream.of(Duration.ZERO);
     }
@@ -146,7 +147,7 @@ final class ChildTimers {
         cronTimers.stream().flatMap(timer -> timer.remaining().stream()));
   }
 
-  void clockChanged() {
+  public void clockChanged() {
     allDue().forEach(TimerEntry::clockChanged);
     if (started) {
       cronTimers.forEach(CronTimer::clockChanged);

@@ -1,6 +1,5 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child;
 
-import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -14,7 +13,7 @@ public record StateOperations(HostedChild child, StateKeeper keeper) {
   private static final long CHECK_MILLIS = 1_000;
 
   /** Replicates the state; completes with whether all members have it. */
-  CompletableFuture<Boolean> save(boolean onHold) {
+  public CompletableFuture<Boolean> save(boolean onHold) {
     return MailboxTask.submitSave(child, onHold, keeper::save);
   }
 

@@ -1,10 +1,7 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.retry.Backoff;
-import io.supervised.engine.child.ChildPlan;
-import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.problem.Problem;
@@ -41,7 +38,7 @@ public final class ChildProblems {
 
   private final Supplier<List<Problem>> ofDeliveries;
 
-  ChildProblems(Supplier<List<Problem>> ofDeliveries) {
+  public ChildProblems(Supplier<List<Problem>> ofDeliveries) {
     this.ofDeliveries = ofDeliveries;
   }
 
@@ -73,11 +70,11 @@ public final class ChildProblems {
   }
 
   /** The start has failed here but moves on to another node, so callers keep waiting. */
-  void relocating(String child, SupervisedBean bean, Throwable cause) {
+  public void relocating(String child, SupervisedBean bean, Throwable cause) {
     add(starts, child, child, bean.name(), false, cause);
   }
 
-  synchronized void started(String child) {
+  public synchronized void started(String child) {
     starts.remove(child);
   }
 
@@ -95,7 +92,7 @@ public final class ChildProblems {
     add(starts, child, child, UNREAD, true, failure);
   }
 
-  void runFailed(ChildPlan child, String method, Throwable cause) {
+  public void runFailed(ChildPlan child, String method, Throwable cause) {
     runFailures.failed(child.name(), method, Thrown.text(cause));
     add(
         runs,
@@ -106,7 +103,7 @@ public final class ChildProblems {
         cause);
   }
 
-  synchronized void runSucceeded(ChildPlan child, String method) {
+  public synchronized void runSucceeded(ChildPlan child, String method) {
     if (!runs.isEmpty()) {
       runs.remove(method + " " + child.name());
     }

@@ -1,5 +1,6 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.ledger.Backlog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.state.WriteOutcome;

@@ -1,15 +1,14 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
 import io.supervised.Cron.Missed;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
-import io.supervised.engine.child.timer.TickTime;
-import io.supervised.engine.child.timer.TimerClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

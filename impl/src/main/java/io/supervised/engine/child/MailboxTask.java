@@ -1,8 +1,7 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.Delivery;
@@ -30,7 +29,7 @@ public final class MailboxTask<T> implements Delivery {
    * @param use whether it postpones the child's passivation
    * @param onHold whether it also runs while the mailbox is on hold
    */
-  MailboxTask(boolean use, boolean onHold, Function<Instance, T> work) {
+  public MailboxTask(boolean use, boolean onHold, Function<Instance, T> work) {
     this.use = use;
     this.onHold = onHold;
     this.work = work;
@@ -42,7 +41,7 @@ public final class MailboxTask<T> implements Delivery {
   }
 
   /** Submits work on the state. Completes with the result of its stage, or with false if the work is refused or throws. */
-  static CompletableFuture<Boolean> submitSave(
+  public static CompletableFuture<Boolean> submitSave(
       HostedChild child, boolean onHold, Supplier<CompletionStage<Boolean>> work) {
     return submit(child, onHold, work)
         .result()

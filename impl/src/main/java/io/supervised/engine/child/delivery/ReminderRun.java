@@ -1,5 +1,6 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallCommit.HeldReply;

@@ -1,8 +1,9 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.FailureLog;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Attempts.Status;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Decides and logs whether a failed delivery of one activation is retried, parked or undeliverable. Thread-safe. */
-final class DeliveryFailures {
+public final class DeliveryFailures {
 
   private static final int MAX_CAUSES = 10_000;
 
@@ -63,7 +64,7 @@ final class DeliveryFailures {
   }
 
   /** Whether a message of the terminating child has failed in a way that a deadlock would cause. */
-  boolean hasStalledTermination() {
+  public boolean hasStalledTermination() {
     return stalledTermination;
   }
 

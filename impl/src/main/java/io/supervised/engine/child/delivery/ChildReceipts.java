@@ -1,5 +1,6 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.CallIdentity;

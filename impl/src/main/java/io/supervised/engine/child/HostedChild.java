@@ -1,7 +1,6 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Ledger;

@@ -1,5 +1,7 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
+import io.supervised.engine.child.ChildProblems;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.log.ChildLog;

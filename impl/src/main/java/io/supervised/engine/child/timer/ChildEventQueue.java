@@ -1,7 +1,7 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
-import io.supervised.engine.child.activation.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.timer.ScheduledWorkRunner.Work;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayDeque;
 import java.util.Deque;

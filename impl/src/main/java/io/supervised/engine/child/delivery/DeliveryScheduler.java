@@ -1,7 +1,9 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.HostedChild;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.commit.CheckpointReplication;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.ChildThreads;
@@ -24,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the deliveries of one activation once they are replicated and due, and commits ledger changes that no call commits. Thread-safe. */
-final class DeliveryScheduler {
+public final class DeliveryScheduler {
 
   /** Bounds the effect of a step of the wall clock. */
   private static final long MAX_WAIT_MILLIS = 60_000;
@@ -67,13 +69,13 @@ final class DeliveryScheduler {
   }
 
   /** Commits the ledger between two calls. */
-  void saveSoon() {
+  public void saveSoon() {
     unsaved.set(true);
     pollSoon();
   }
 
   /** Called in the order of the writes. Does not block. */
-  void written(Ledger ledger, WriteOutcome outcome) {
+  public void written(Ledger ledger, WriteOutcome outcome) {
     if (!outcome.isSafe()) {
       later(this::saveSoon);
       return;
@@ -84,11 +86,11 @@ final class DeliveryScheduler {
     }
   }
 
-  Ledger replicated() {
+  public Ledger replicated() {
     return replicated;
   }
 
-  synchronized void clockChanged() {
+  public synchronized void clockChanged() {
     cancelTimer();
     pollSoon();
   }
@@ -235,7 +237,7 @@ final class DeliveryScheduler {
   }
 
   /** The next activation continues from the record. A terminated child has none, so its outbox is drained from memory. */
-  synchronized void end() {
+  public synchronized void end() {
     ended = true;
     cancelTimer();
     Backlog last = keeper.ledger().read(keeper.checkpoint()).backlog();

@@ -1,12 +1,12 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
 import io.supervised.Child;
 import io.supervised.OutboxFullException;
 import io.supervised.engine.child.FailureLog;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.StateKeeper;
-import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the reminders and messages of one activation and enters them in its ledger. Thread-safe. */
-final class ChildLedger {
+public final class ChildLedger {
   private static final Duration MAX_DELAY = ChronoUnit.MILLENNIA.getDuration();
   private static final String NAME = "The name of a reminder";
 
@@ -59,7 +59,7 @@ final class ChildLedger {
   private final UUID stream = UUID.randomUUID();
   private final AtomicLong sequence = new AtomicLong();
 
-  ChildLedger(
+  public ChildLedger(
       HostedChild child,
       DeliveryContext context,
       StateKeeper keeper,
@@ -77,7 +77,7 @@ final class ChildLedger {
     this.receipts = new ChildReceipts(child, context, keeper, node);
   }
 
-  DeliveryScheduler scheduler() {
+  public DeliveryScheduler scheduler() {
     return scheduler;
   }
 
@@ -85,11 +85,11 @@ final class ChildLedger {
     return receipts;
   }
 
-  DeliveryFailures failures() {
+  public DeliveryFailures failures() {
     return failures;
   }
 
-  Ledger current() {
+  public Ledger current() {
     return keeper.ledger().get();
   }
 
@@ -106,7 +106,7 @@ final class ChildLedger {
   }
 
   /** A child is not passivated while a delivery is due or a stalled termination retries one, and does not expire while any is pending. */
-  boolean keepsChildActive() {
+  public boolean keepsChildActive() {
     if (current().terminating() && current().hasEvents()) {
       return true; // as a passivated child, it would seem to exist
     } else if (context.isStalled() && current().work().due() != PendingWork.NEVER) {
@@ -117,7 +117,7 @@ final class ChildLedger {
         : !current().work().isNone();
   }
 
-  void remindAfter(
+  public void remindAfter(
       @Nullable String name, @Nullable Duration delay, boolean periodic, @Nullable Object message) {
     change(() -> {
       String checked = DeliveryRules.checkName(NAME, name);
@@ -132,7 +132,7 @@ final class ChildLedger {
     });
   }
 
-  void remindAt(@Nullable String name, @Nullable Instant due, @Nullable Object message) {
+  public void remindAt(@Nullable String name, @Nullable Instant due, @Nullable Object message) {
     change(() -> {
       String checked = DeliveryRules.checkName(NAME, name);
       if (due == null || due.isAfter(child.now().plus(MAX_DELAY))) {
@@ -146,7 +146,7 @@ final class ChildLedger {
     });
   }
 
-  void remindFrom(
+  public void remindFrom(
       @Nullable String name,
       @Nullable Instant first,
       @Nullable Duration period,
@@ -168,7 +168,7 @@ final class ChildLedger {
     return period.compareTo(Duration.ofMillis(1)) >= 0 && period.compareTo(MAX_DELAY) <= 0;
   }
 
-  void remindByCron(
+  public void remindByCron(
       @Nullable String name,
       @Nullable String expression,
       @Nullable ZoneId zone,
@@ -210,7 +210,7 @@ final class ChildLedger {
             .orElse(reminder)));
   }
 
-  boolean cancelReminder(@Nullable String name) {
+  public boolean cancelReminder(@Nullable String name) {
     String label = PendingMessage.labelOfReminder(DeliveryRules.checkName(NAME, name));
     boolean present = current().backlog().find(label).isPresent();
     if (present) {
@@ -219,7 +219,7 @@ final class ChildLedger {
     return present;
   }
 
-  void send(@Nullable Child<?> receiver, @Nullable Object message) {
+  public void send(@Nullable Child<?> receiver, @Nullable Object message) {
     change(() -> {
       if (message == null) {
         throw LedgerLog.LOG.noMessage();
@@ -235,7 +235,7 @@ final class ChildLedger {
     });
   }
 
-  void fire(Object event, Set<String> tags) {
+  public void fire(Object event, Set<String> tags) {
     change(() -> {
       DurableObservers observers = node.observers();
       Set<String> implied = observers.tagsOfClass().apply(event);
@@ -301,7 +301,7 @@ final class ChildLedger {
   }
 
   /** Enters the child's own termination in the ledger; false if the ledger cannot take it. */
-  boolean terminate() {
+  public boolean terminate() {
     if (keeper.isFrozen()
         || (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint()))
         || CallTransactions.isInReversibleConcurrentCallOf(context)) {
@@ -316,7 +316,7 @@ final class ChildLedger {
    * Commits a termination by another caller, which waits for the durable events alone. Called in the child's turn. Completes with whether it is
    * replicated.
    */
-  CompletionStage<Boolean> terminateAfterEvents() {
+  public CompletionStage<Boolean> terminateAfterEvents() {
     Backlog before = current().backlog();
     return keeper
         .amend(ledger -> ledger

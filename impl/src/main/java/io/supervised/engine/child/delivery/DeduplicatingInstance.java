@@ -1,4 +1,4 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.delivery;
 
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.commit.CallCommit.HeldReply;
@@ -11,7 +11,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The instance as one keyed call or reliable message sees it. */
-record DeduplicatingInstance(DeliveryContext instance, NodeDeliveries node, CallIdentity identity)
+public record DeduplicatingInstance(
+    DeliveryContext instance, NodeDeliveries node, CallIdentity identity)
     implements ForwardingInstance {
 
   @Override

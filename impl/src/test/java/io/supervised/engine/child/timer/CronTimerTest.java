@@ -1,10 +1,12 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Cron.Missed;
+import io.supervised.engine.child.activation.ChildFixture;
+import io.supervised.engine.child.activation.ManualScheduler;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;

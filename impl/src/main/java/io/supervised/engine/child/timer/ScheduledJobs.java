@@ -1,17 +1,19 @@
-package io.supervised.engine.child.activation;
+package io.supervised.engine.child.timer;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Cron;
+import io.supervised.engine.child.ChildProblems;
+import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.Thrown;
-import io.supervised.engine.child.activation.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.mailbox.CallChains;
-import io.supervised.engine.child.timer.TimerClock;
+import io.supervised.engine.child.timer.ScheduledWorkRunner.Work;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -54,7 +56,7 @@ public final class ScheduledJobs {
    * @param monitored whether the node has an admin endpoint
    * @param timersOf finds the timers of a running child
    */
-  ScheduledJobs(
+  public ScheduledJobs(
       TimerClock clock,
       CallChains chains,
       ChildProblems problems,
