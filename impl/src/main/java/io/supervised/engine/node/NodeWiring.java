@@ -400,7 +400,8 @@ public final class NodeWiring {
   private DueWakeup passivation(MemoryGuard memory) {
     DueWakeup due = new DueWakeup(
         onDemand,
-        segments,
+        segments.held(),
+        segments.threads(),
         host,
         host.deliveries().clock()::instant,
         () -> memory.problem().isPresent());

@@ -31,7 +31,9 @@ record VersionReader(NodeWiring parts, TaskTimer thread) {
 
   private Optional<StateVersion> read(String child) {
     try {
-      return HeldChild.find(parts.segments, parts.names.segmentOf(child), child)
+      return parts
+          .segments
+          .heldChild(parts.names.segmentOf(child), child)
           .map(held -> held.entry()
               .filter(ChildEntry::isPassivated)
               .map(entry -> ofPassivated(held, entry))

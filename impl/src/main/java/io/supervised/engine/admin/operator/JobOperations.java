@@ -10,7 +10,6 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.StateReplacement;
-import io.supervised.engine.segment.hosting.HeldChild;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.lang.reflect.Method;
 import java.util.Comparator;
@@ -33,7 +32,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     String part = namePart.toLowerCase(Locale.ROOT);
     TreeSet<Owner> first = new TreeSet<>(
         Comparator.comparing((Owner owner) -> !owner.failed()).thenComparing(Owner::name));
-    HeldChild.forEachOf(segments, scheduled, (child, entry) -> {
+    segments.forEachOf(scheduled, (child, entry) -> {
       if (child.toLowerCase(Locale.ROOT).contains(part)) {
         owner(child, entry).ifPresent(first::add);
       }
@@ -55,7 +54,8 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
   }
 
   private Optional<Owner> owner(String child, ChildEntry entry) {
-    return HeldChild.recordedBean(segments, child, entry)
+    return segments
+        .recordedBean(child, entry)
         .map(bean -> new Owner(
             child,
             entry,

@@ -21,7 +21,6 @@ import io.supervised.engine.operator.ParkedChildren;
 import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.segment.hosting.HeldChild;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -166,7 +165,7 @@ public record LocalOperator(
     List<Integer> open = open(IntStream.range(0, hashedSegments).boxed().toList());
     Set<String> parked = host.deliveries().parkedByChild().keySet();
     TreeSet<String> names = new TreeSet<>();
-    HeldChild.forEachOf(segments, named, (child, entry) -> {
+    segments.forEachOf(named, (child, entry) -> {
       boolean candidate = parked.contains(child)
           || (entry.isPassivated() ? entry.parked() > 0 : host.find(child).isEmpty());
       if (candidate
@@ -192,6 +191,6 @@ public record LocalOperator(
   }
 
   private Optional<TargetChild> find(int segment, String child) {
-    return HeldChild.find(segments, segment, child).map(TargetChild::of);
+    return segments.heldChild(segment, child).map(TargetChild::of);
   }
 }

@@ -13,7 +13,6 @@ import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.query.IndexTable;
 import io.supervised.engine.segment.SegmentMatches;
-import io.supervised.engine.segment.hosting.StoredEntities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public record QuerySource(
         .flatMap(Store::index)
         .filter(index -> index.covers(prefix));
     if (table.isPresent()) {
-      return TableScan.run(selection, table.get(), new StoredEntities(parts.segments), limit);
+      return TableScan.run(selection, table.get(), parts.segments.entities(), limit);
     }
     return new HolderScan(selection, parts.registrars)
         .run(parts.configuration.cluster().segments(), limit);

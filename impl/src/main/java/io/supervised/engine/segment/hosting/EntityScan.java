@@ -3,7 +3,9 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
@@ -14,6 +16,7 @@ import io.supervised.engine.segment.hosting.DecodedEntities.Decoded;
 import io.supervised.engine.segment.hosting.StoredEntities.Entity;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,23 +30,38 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntityScan {
   private final int segment;
-  private final SegmentHost host;
+  private final ChildRegistry registry;
+  private final Entries reader;
   private final StoredEntities stored;
   private final Map<String, SoftReference<LastScan>> lastByPrefix =
       new HashMap<>(); // guarded by this
 
   private record LastScan(IndexSchema schema, DecodedEntities entities) {}
 
-  EntityScan(int segment, SegmentHost host) {
+  /** Reads the registry by segment. */
+  interface Entries {
+    /** The key of a name in a segment. */
+    String key(int segment, String child);
+
+    Optional<ArchiveReader> archiveOf(int segment);
+
+    TombstoneHorizon horizon(int segment);
+
+    /** Reads all names of a segment, including the passivated children of at least some beans, wherever they are kept. Blocks. */
+    Map<String, ChildEntry> withPassivated(int segment, Collection<String> beans);
+  }
+
+  EntityScan(int segment, ChildRegistry registry, Entries reader, StoredEntities stored) {
     this.segment = segment;
-    this.host = host;
-    this.stored = new StoredEntities(host);
+    this.registry = registry;
+    this.reader = reader;
+    this.stored = stored;
   }
 
   SegmentMatches select(Selection selection) {
-    List<Entity> entities = host.reader().archiveOf(segment).isPresent()
+    List<Entity> entities = reader.archiveOf(segment).isPresent()
         ? withArchive(selection)
-        : host.registry().guard().read(segment, () -> inGrid(selection));
+        : registry.guard().read(segment, () -> inGrid(selection));
     TreeMap<Position, Entity> first = new TreeMap<>(selection.order()::compare);
     int limit = selection.window().limit();
     long count = 0;
@@ -68,7 +86,7 @@ final class EntityScan {
 
   private List<Entity> withArchive(Selection selection) {
     List<Entity> entities = new ArrayList<>();
-    host.reader().withPassivated(segment, selection.beans()).forEach((name, entry) -> {
+    reader.withPassivated(segment, selection.beans()).forEach((name, entry) -> {
       if (name.startsWith(selection.prefix())) {
         add(isElsewhere(entry) ? current(selection, name) : read(selection, name, entry), entities);
       }
@@ -78,10 +96,10 @@ final class EntityScan {
 
   private List<Entity> inGrid(Selection selection) {
     // first, or it could hide an entry that has been rewritten meanwhile
-    TombstoneHorizon horizon = host.reader().horizon(segment);
+    TombstoneHorizon horizon = reader.horizon(segment);
     List<Entity> entities = new ArrayList<>();
     List<String> declined =
-        host.registry().evicts() ? scanEvicted(selection, entities) : scanHeap(selection, entities);
+        registry.evicts() ? scanEvicted(selection, entities) : scanHeap(selection, entities);
     if (!horizon.equals(TombstoneHorizon.NONE)) {
       entities.removeIf(entity -> horizon.hides(entity.entry()));
     }
@@ -98,7 +116,7 @@ final class EntityScan {
     lastByPrefix.put(selection.prefix(), new SoftReference<>(last));
     return last.entities()
         .scan(
-            action -> host.registry().listings().forEachFrameIn(segment, action),
+            action -> registry.listings().forEachFrameIn(segment, action),
             (name, entry, state) -> decode(selection, name, entry, state),
             entities::add);
   }
@@ -106,11 +124,10 @@ final class EntityScan {
   /** Remembers nothing, because the evicted states would return to the heap. Returns the names that {@link #decode} has declined. */
   private List<String> scanEvicted(Selection selection, List<Entity> entities) {
     List<String> declined = new ArrayList<>();
-    host.registry().listings().list(segment, true).entries().forEach((name, entry) -> {
+    registry.listings().list(segment, true).entries().forEach((name, entry) -> {
       if (name.startsWith(selection.prefix())) {
-        byte[] state = host.registry()
-            .readFrame(RegistryKey.stateOf(name), Consistency.AVAILABLE)
-            .orElse(null);
+        byte[] state =
+            registry.readFrame(RegistryKey.stateOf(name), Consistency.AVAILABLE).orElse(null);
         decode(selection, name, entry, state)
             .ifPresentOrElse(decoded -> add(decoded.entity(), entities), () -> declined.add(name));
       }
@@ -144,18 +161,17 @@ final class EntityScan {
   private @Nullable Entity read(Selection selection, String key, ChildEntry entry) {
     return entry.storedSpec().isEmpty() && !entry.isUnreadable()
         ? null
-        : stored.read(
-            selection, key, entry, host.registry().readState(key, Consistency.ACKNOWLEDGED));
+        : stored.read(selection, key, entry, registry.readState(key, Consistency.ACKNOWLEDGED));
   }
 
   /** Finds an entity wherever it is. Reads the entry again after the state, because the segment that an entity leaves deletes its state. */
   private @Nullable Entity current(Selection selection, String name) {
-    String key = host.reader().key(host.registry().locate(name).segment().orElse(segment), name);
-    ChildEntry entry = host.registry().read(key, Consistency.IN_SYNC).orElse(null);
+    String key = reader.key(registry.locate(name).segment().orElse(segment), name);
+    ChildEntry entry = registry.read(key, Consistency.IN_SYNC).orElse(null);
     Entity entity = entry == null ? null : read(selection, key, entry);
     if (entry != null
         && (isElsewhere(entry)
-            || host.registry()
+            || registry
                 .read(key, Consistency.IN_SYNC)
                 .filter(EntityScan::isElsewhere)
                 .isPresent())) {

@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -19,24 +19,43 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the supervisors of all segments with this node's identity and resources. For the thread of the segments. */
 final class HostEnvironment implements SegmentEnvironment {
 
-  private final SegmentHost host;
+  private final SegmentPlan plan;
+  private final Supplier<State> state;
+  private final SegmentEvents events;
+  private final SegmentThreads threads;
+  private final GroupWatch groups;
+  private final EntityExpiry expiry;
+  private final Supplier<Optional<String>> memoryShortage;
   private @Nullable Member member; // this node at the last query
   private ClusterNode self = new ClusterNode("", new UUID(0, 0));
   private @Nullable StoredSpec last; // the specification of the last start
 
-  HostEnvironment(SegmentHost host) {
-    this.host = host;
+  HostEnvironment(
+      SegmentPlan plan,
+      Supplier<State> state,
+      SegmentEvents events,
+      SegmentThreads threads,
+      GroupWatch groups,
+      EntityExpiry expiry,
+      Supplier<Optional<String>> memoryShortage) {
+    this.plan = plan;
+    this.state = state;
+    this.events = events;
+    this.threads = threads;
+    this.groups = groups;
+    this.expiry = expiry;
+    this.memoryShortage = memoryShortage;
   }
 
   @Override
   public ClusterNode self() {
-    Member now = host.state().self();
+    Member now = state.get().self();
     if (!now.equals(member)) {
       member = now;
       self = now.asNode(); // one object for all children
@@ -51,45 +70,17 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public @Nullable Expiry expiry(String child, StoredSpec spec, long usedUntil) {
-    Optional<Duration> limit = bean(spec).flatMap(SupervisedBean::expiry);
-    if (limit.isEmpty()) {
-      return null;
-    }
-    ChildHost children = host.children();
-    long now = children.timerClock().nanoTime();
-    long lastUse =
-        children.find(child).map(live -> live.idleSince().orElse(now)).orElse(now);
-    long idleSince =
-        Math.min(usedUntil, expiryClock() - TimeUnit.NANOSECONDS.toMillis(now - lastUse));
-    return new Expiry(idleSince + limit.get().toMillis(), idleSince);
+    return expiry.atPassivation(child, spec, usedUntil);
   }
 
-  /** An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node without the bean cannot decide. */
   @Override
   public boolean hasExpired(ChildEntry passivated) {
-    Expiry expiry = passivated.expiry();
-    return expiry != null
-        && expiry.due() <= expiryClock()
-        && passivated
-            .storedSpec()
-            .flatMap(this::bean)
-            .filter(bean -> !hasTickBefore(expiry.due(), bean, passivated))
-            .flatMap(SupervisedBean::expiry)
-            .filter(limit -> expiryClock() - expiry.idleSince() >= limit.toMillis())
-            .isPresent();
-  }
-
-  private boolean hasTickBefore(long time, SupervisedBean bean, ChildEntry entry) {
-    return !entry.history().ticks().isEmpty()
-        && bean.crons().stream()
-            .flatMap(
-                cron -> cron.dueTime(entry.history().ticks(), host.children().startedAt()).stream())
-            .anyMatch(tick -> tick.toEpochMilli() < time);
+    return expiry.hasExpired(passivated);
   }
 
   @Override
   public long expiryClock() {
-    return host.children().deliveries().clock().millis();
+    return expiry.now();
   }
 
   @Override
@@ -99,39 +90,38 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public RestartBackoff backoff() {
-    return host.plan().backoff();
+    return plan.backoff();
   }
 
   @Override
   public Duration tombstoneRetention() {
-    return host.plan().tombstoneRetention();
+    return plan.tombstoneRetention();
   }
 
   @Override
   public SegmentEvents events() {
-    return host.events();
+    return events;
   }
 
   @Override
   public Optional<DeclaredChild> declared(String child) {
-    return host.reader().declared(child);
+    return plan.declaration(child);
   }
 
   @Override
   public Optional<SupervisedBean> bean(StoredSpec spec) {
-    return Optional.ofNullable(host.plan().beans().get(spec.bean()));
+    return plan.bean(spec);
   }
 
   @Override
   public CompletionStage<Optional<DesiredState.Passivated>> identify(
       String child, Optional<StoredSpec> wanted) {
-    return host.threads().offload(() -> host.plan().identify().apply(child, wanted));
+    return threads.offload(() -> plan.identify().apply(child, wanted));
   }
 
   @Override
   public boolean canRunHere(StoredSpec spec) {
-    return host.plan().beans().containsKey(spec.bean())
-        && host.plan().canRunHere().test(spec);
+    return plan.beans().containsKey(spec.bean()) && plan.canRunHere().test(spec);
   }
 
   @Override
@@ -144,21 +134,21 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public Optional<GroupDependencies> groupDependencies(String child) {
-    return host.groups().dependenciesOf(child, this::isMember);
+    return groups.dependenciesOf(child, this::isMember);
   }
 
   private boolean isMember(ClusterNode node) {
-    return host.state().members().stream().map(Member::asNode).anyMatch(node::equals);
+    return state.get().members().stream().map(Member::asNode).anyMatch(node::equals);
   }
 
   @Override
   public CompletionStage<Optional<String>> difference(StoredSpec existing, StoredSpec wanted) {
-    return host.threads().offload(() -> host.plan().difference().apply(existing, wanted));
+    return threads.offload(() -> plan.difference().apply(existing, wanted));
   }
 
   @Override
   public boolean isShuttingDown() {
-    return host.state().heldSegments().leaving() || isJvmShuttingDown();
+    return state.get().heldSegments().leaving() || isJvmShuttingDown();
   }
 
   /** After SIGTERM, a server may already have removed resources that children need. */
@@ -175,6 +165,6 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public Optional<String> memoryShortage() {
-    return host.memoryShortage();
+    return memoryShortage.get();
   }
 }

@@ -3,6 +3,7 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.Token;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.activation.ActivationOutcome;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.entity.Presence;
@@ -12,6 +13,8 @@ import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentChildren;
 import io.supervised.engine.segment.SegmentContext;
+import io.supervised.engine.segment.SegmentEnvironment;
+import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentSupervisor;
@@ -25,6 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +38,13 @@ import org.jspecify.annotations.Nullable;
 public final class HostedSegment implements SegmentChildren {
 
   public final int number;
-  final SegmentHost host;
+
+  private final SegmentPlan plan;
+  private final SegmentEnvironment environment;
+  private final SegmentThreads threads;
+  private final Supplier<State> state;
+  private final ChildHost children;
+  private final SegmentEvents events;
 
   private final SegmentSupervisor supervisor;
   private final PendingOperations operations = new PendingOperations();
@@ -46,31 +57,45 @@ public final class HostedSegment implements SegmentChildren {
   private @Nullable Token openToken;
   private boolean again;
 
-  HostedSegment(int number, Token grant, SegmentHost host) {
+  HostedSegment(
+      int number,
+      Token grant,
+      SegmentPlan plan,
+      SegmentEnvironment environment,
+      SegmentThreads threads,
+      Supplier<State> state,
+      ChildHost children,
+      Function<HostedSegment, RegistryStorage> storages,
+      Function<HostedSegment, PassivationListener> listeners) {
     this.number = number;
-    this.host = host;
-    this.storage = new RegistryStorage(this);
+    this.plan = plan;
+    this.environment = environment;
+    this.threads = threads;
+    this.state = state;
+    this.children = children;
+    this.events = environment.events();
+    this.storage = storages.apply(this);
     this.states = storage.states;
     this.pendingWrites = states.pendingWrites();
     this.supervisor = new SegmentSupervisor(
-        host.plan().declaredIn(number),
+        plan.declaredIn(number),
         grant,
-        new SegmentContext(storage, pendingWrites::write, this, host.environment()));
+        new SegmentContext(storage, pendingWrites::write, this, environment));
     this.closing = new SegmentClosing(
-        host.threads(),
-        host.plan().stateWriteTimeout(),
+        threads,
+        plan.stateWriteTimeout(),
         storage.writes,
         pendingWrites,
         this::staysHere,
-        () -> host.events().closed(number, requireOpenToken()));
+        () -> events.closed(number, requireOpenToken()));
     this.idle = new IdleSegmentWaiter(
         this::running,
         this::preReplicate,
-        new PreReplication(host.threads()::execute, host.threads()::after),
-        host.threads()::after,
+        new PreReplication(threads::execute, threads::after),
+        threads::after,
         System::nanoTime);
     this.passivation =
-        host.listenerFor(this); // last, since it publishes this segment to other threads
+        listeners.apply(this); // last, since it publishes this segment to other threads
   }
 
   public SegmentSupervisor supervisor() {
@@ -93,7 +118,7 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   void open(Token token) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     closing.reopen();
     again = openToken != null;
     openToken = token;
@@ -102,7 +127,8 @@ public final class HostedSegment implements SegmentChildren {
 
   /** Whether this node still holds the segment, even if it currently runs nothing. */
   boolean isHeld() {
-    return host.state()
+    return state
+        .get()
         .heldSegments()
         .grant(number)
         .filter(supervisor::isUnderGrant)
@@ -110,14 +136,14 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   private boolean staysHere() {
-    State now = host.state();
+    State now = state.get();
     return now.hasQuorum() && now.heldSegments().isToStay(number);
   }
 
   @Override
   public void opened() {
-    host.events().opened(number, requireOpenToken());
-    host.events().childrenStarting(number, count(), again);
+    events.opened(number, requireOpenToken());
+    events.childrenStarting(number, count(), again);
   }
 
   private int count() {
@@ -127,8 +153,8 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   /** Reports when the segment can move without interrupting work, if that happens soon. */
-  void awaitIdle(AwaitIdle asked) {
-    idle.tryIdle(host::isBelowMoveLimit, () -> host.events().idle(asked));
+  void awaitIdle(AwaitIdle asked, Supplier<Boolean> isBelowMoveLimit) {
+    idle.tryIdle(isBelowMoveLimit, () -> events.idle(asked));
   }
 
   /** Whether the segment is about to move for rebalancing. */
@@ -139,29 +165,29 @@ public final class HostedSegment implements SegmentChildren {
   private List<LiveChild> running() {
     List<LiveChild> running = new ArrayList<>();
     supervisor.forEachRunning(
-        (child, token) -> host.children().find(child, token).ifPresent(running::add));
+        (child, token) -> children.find(child, token).ifPresent(running::add));
     return running;
   }
 
   /** Stops all children. Their states are replicated beforehand, if there is time. */
   void close() {
-    assert host.threads().isCurrent();
-    host.events().childrenStopping(number, count());
+    assert threads.isCurrent();
+    events.childrenStopping(number, count());
     closing.begin(idle.closing() ? List::of : this::preReplicate, supervisor::close);
   }
 
   private List<CompletableFuture<Void>> preReplicate() {
     List<CompletableFuture<Void>> saves = new ArrayList<>();
-    if (mayWrite() && host.state().mayRunFor(PreReplication.LIMIT_MILLIS)) {
+    if (mayWrite() && state.get().mayRunFor(PreReplication.LIMIT_MILLIS)) {
       supervisor.forEachActive(
-          child -> saves.add(host.children().preReplicate(child.name(), child.token())));
+          child -> saves.add(children.preReplicate(child.name(), child.token())));
     }
     return saves;
   }
 
   @Override
   public void closed() {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     idle.closed();
     states.dropLookedUpRows();
     closing.stopped(mayWrite());
@@ -176,47 +202,44 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public void start(StartRequest request) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     String child = request.child();
     Token token = request.token();
     try {
-      host.children()
-          .start(
-              host.plan().childPlan(request, number, states.writerFor(request)),
-              token,
-              host.environment().self());
+      children.start(
+          plan.childPlan(request, number, states.writerFor(request)), token, environment.self());
     } catch (RuntimeException | Error failed) {
       // out of threads: one child must not block the others
       SegmentLog.LOG.notStarted(child, failed);
-      host.threads().execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
+      threads.execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
     }
   }
 
   @Override
   public void stop(String child, Token token) {
-    assert host.threads().isCurrent();
-    host.children().stop(child, token);
+    assert threads.isCurrent();
+    children.stop(child, token);
   }
 
   @Override
   public Optional<Presence> presence(String child, Token token) {
-    return host.children().find(child, token).map(live -> live.life().presence());
+    return children.find(child, token).map(live -> live.life().presence());
   }
 
   @Override
   public boolean deliversEvents(String child) {
-    return !host.children().deliveries().observers().all().isEmpty()
-        && host.children().problems().startFailure(child).isEmpty();
+    return !children.deliveries().observers().all().isEmpty()
+        && children.problems().startFailure(child).isEmpty();
   }
 
   @Override
   public boolean hasEvents(String child) {
-    return host.children().find(child).filter(live -> live.life().hasEvents()).isPresent();
+    return children.find(child).filter(live -> live.life().hasEvents()).isPresent();
   }
 
   @Override
   public boolean closeForEvents(String child, Token token) {
-    return host.children()
+    return children
         .find(child, token)
         .filter(live -> live.life().closeForEvents())
         .isPresent();
@@ -224,35 +247,35 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
-    return host.children()
+    return children
         .find(child, token)
         .map(live -> live.life()
             .terminateAfterEvents(awaited)
-            .handleAsync((done, failure) -> failure == null && done, host.threads()::execute))
+            .handleAsync((done, failure) -> failure == null && done, threads::execute))
         .orElse(CompletableFuture.completedStage(false));
   }
 
   @Override
   public void onChildStopped(String child) {
     states.onChildStopped(child);
-    host.children().refuseWaitingCalls(child);
+    children.refuseWaitingCalls(child);
   }
 
   @Override
   public void restartAfter(String child, Token token, Duration delay) {
     states.onChildStopped(child);
-    host.threads().after(delay.toMillis(), () -> supervisor.restartDue(child, token));
+    threads.after(delay.toMillis(), () -> supervisor.restartDue(child, token));
   }
 
   @Override
   public void expireLater(String child, ChildEntry passivated) {
     passivated
         .storedSpec()
-        .flatMap(host.environment()::bean)
+        .flatMap(environment::bean)
         .flatMap(bean -> bean.policy().onDemand())
         .filter(demand -> !demand.passivates())
         .flatMap(OnDemand::idleTimeout)
-        .ifPresent(delay -> host.threads().after(delay.toMillis(), () -> {
+        .ifPresent(delay -> threads.after(delay.toMillis(), () -> {
           var unused = new SegmentPassivation(supervisor).expire(child, passivated);
         }));
   }
@@ -267,11 +290,11 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public CompletionStage<Optional<String>> whyUnsaved(String child) {
-    CompletableFuture<Optional<String>> reason = host.children()
+    CompletableFuture<Optional<String>> reason = children
         .find(child)
         .flatMap(LiveChild::state)
         .map(StateOperations::whyUnsaved)
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
-    return reason.isDone() ? reason : reason.thenApplyAsync(same -> same, host.threads()::execute);
+    return reason.isDone() ? reason : reason.thenApplyAsync(same -> same, threads::execute);
   }
 }

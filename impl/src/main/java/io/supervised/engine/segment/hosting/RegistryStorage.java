@@ -4,12 +4,15 @@ import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
@@ -29,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -47,7 +51,13 @@ final class RegistryStorage implements SegmentStorage {
 
   private final HostedSegment segment;
   private final int number;
-  private final SegmentHost host;
+  private final ChildRegistry registry;
+  private final SegmentReader reader;
+  private final SegmentThreads threads;
+  private final Supplier<State> state;
+  private final ChildHost children;
+  private final SegmentCommandSender commands;
+  private final FailedScans failedScans;
 
   final InFlightWrites writes = new InFlightWrites();
   final SegmentStates states;
@@ -59,26 +69,42 @@ final class RegistryStorage implements SegmentStorage {
 
   private record Lookup(String name, CompletableFuture<Optional<ChildEntry>> entry) {}
 
-  RegistryStorage(HostedSegment segment) {
+  RegistryStorage(
+      HostedSegment segment,
+      SegmentStates states,
+      EntityScan entities,
+      ChildRegistry registry,
+      SegmentReader reader,
+      SegmentThreads threads,
+      Supplier<State> state,
+      ChildHost children,
+      SegmentCommandSender commands,
+      FailedScans failedScans) {
     this.segment = segment;
     this.number = segment.number;
-    this.host = segment.host;
-    this.states = new SegmentStates(number, host);
-    this.entities = new EntityScan(number, host);
+    this.registry = registry;
+    this.reader = reader;
+    this.threads = threads;
+    this.state = state;
+    this.children = children;
+    this.commands = commands;
+    this.failedScans = failedScans;
+    this.states = states;
+    this.entities = entities;
   }
 
   // ---- reading
 
   @Override
   public void load() {
-    if (!host.registry().isOpen()) {
-      host.threads().after(Backoff.BUSY.millis(), this::load); // the node is about to join
+    if (!registry.isOpen()) {
+      threads.after(Backoff.BUSY.millis(), this::load); // the node is about to join
       return;
     }
     Token opening = segment.requireOpenToken();
     read(this::resident, segment.supervisor()::loaded, failed -> {
       if (failed instanceof StateUnavailableException) { // the problem list reports it
-        host.threads().after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
+        threads.after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
       } else {
         SegmentLog.LOG.notLoaded(number, failed);
         segment.supervisor().notLoaded();
@@ -94,9 +120,8 @@ final class RegistryStorage implements SegmentStorage {
 
   /** Reads the segment without its evicted children, except for those that the supervisor has loaded. */
   private SegmentReader.Names resident() {
-    return host.reader()
-        .resident(
-            number, segment.supervisor().evicted()::resolved, host.children().isStoreRefusing());
+    return reader.resident(
+        number, segment.supervisor().evicted()::resolved, children.isStoreRefusing());
   }
 
   boolean isReading() {
@@ -111,7 +136,7 @@ final class RegistryStorage implements SegmentStorage {
     read(() -> strict ? current(this::resident) : resident(), supervisor::refreshed, failed -> {
       SegmentLog.LOG.debugf(failed, "segment %d not read again", number);
       if (strict && supervisor.isOpen()) {
-        host.threads().after(Backoff.HOUSEKEEPING.millis(), this::refresh);
+        threads.after(Backoff.HOUSEKEEPING.millis(), this::refresh);
       }
     });
   }
@@ -121,42 +146,51 @@ final class RegistryStorage implements SegmentStorage {
   }
 
   private SegmentReader.Names all() {
-    return current(() -> host.reader().all(number));
+    return current(() -> reader.all(number));
+  }
+
+  /** The passivated children, at least those of some beans. For any thread that may block. */
+  Map<String, ChildEntry> passivatedOf(Set<String> beans) {
+    Map<String, ChildEntry> entries = new HashMap<>();
+    segment.supervisor().forEachPassivated(entries::put);
+    if (segment.supervisor().isOpen() && evicts()) {
+      reader.passivated(number, beans).forEach(entries::putIfAbsent);
+    }
+    entries.values().removeIf(entry -> !entry.isPassivated());
+    return entries;
   }
 
   private void read(
       Callable<SegmentReader.Names> source,
       Consumer<Map<String, ChildEntry>> known,
       Consumer<Throwable> failure) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     reads++;
-    host.threads()
-        .read(
-            source,
-            names -> host.threads().execute(() -> {
-              reads--;
-              boolean hasMore =
-                  names.omitted() > 0 || host.reader().archiveOf(number).isPresent();
-              segment.supervisor().evicted().omitted(names.omitted(), hasMore);
-              if (hasMore) {
-                segment.passivation.invalidate();
-              }
-              known.accept(names.entries());
-              if (!names.complete()) {
-                completeLater();
-              }
-            }),
-            failed -> host.threads().execute(() -> {
-              reads--;
-              failure.accept(failed);
-            }));
+    threads.read(
+        source,
+        names -> threads.execute(() -> {
+          reads--;
+          boolean hasMore = names.omitted() > 0 || reader.archiveOf(number).isPresent();
+          segment.supervisor().evicted().omitted(names.omitted(), hasMore);
+          if (hasMore) {
+            segment.passivation.invalidate();
+          }
+          known.accept(names.entries());
+          if (!names.complete()) {
+            completeLater();
+          }
+        }),
+        failed -> threads.execute(() -> {
+          reads--;
+          failure.accept(failed);
+        }));
   }
 
   /** Reads the names that an open segment has omitted while the archive was unavailable, so that their children run again. */
   private void completeLater() {
     if (!completing) {
       completing = true;
-      host.threads().after(Backoff.OUTAGE.millis(), () -> {
+      threads.after(Backoff.OUTAGE.millis(), () -> {
         completing = false;
         if (segment.supervisor().isOpen()) {
           read(
@@ -175,15 +209,15 @@ final class RegistryStorage implements SegmentStorage {
   <T> CompletionStage<Boolean> scan(
       BiFunction<Map<String, ChildEntry>, Optional<ArchiveReader>, T> summary, Consumer<T> result) {
     reads++;
-    return offload(() -> summary.apply(all().entries(), host.reader().archiveOf(number)))
+    return offload(() -> summary.apply(all().entries(), reader.archiveOf(number)))
         .handle((found, failure) -> {
           reads--;
           if (failure == null) {
-            host.failedScans().succeeded(number);
+            failedScans.succeeded(number);
             result.accept(found);
           } else {
             SegmentLog.LOG.debugf(failure, "segment %d not scanned", number);
-            host.failedScans().failed(number, Thrown.text(failure));
+            failedScans.failed(number, Thrown.text(failure));
           }
           return failure == null;
         });
@@ -215,7 +249,7 @@ final class RegistryStorage implements SegmentStorage {
 
   /** The names that accumulate during a read form the next one. */
   private void lookUpWaiting() {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     if (lookingUp || lookups.isEmpty()) {
       return;
     }
@@ -228,14 +262,14 @@ final class RegistryStorage implements SegmentStorage {
         .whenComplete((found, failure) -> {
           for (Lookup each : batch) {
             Optional<StateUnavailableException> lost = failure == null
-                ? host.registry().forHolder().lostEntry(host.reader().key(number, each.name()))
+                ? registry.forHolder().lostEntry(reader.key(number, each.name()))
                 : Optional.empty();
             if (lost.isPresent()) {
-              host.children().problems().entryLost(each.name(), lost.get());
+              children.problems().entryLost(each.name(), lost.get());
               each.entry().completeExceptionally(lost.get());
               continue;
             }
-            host.children()
+            children
                 .problems()
                 .lookedUp(
                     each.name(), failure instanceof StateUnavailableException ? failure : null);
@@ -255,9 +289,9 @@ final class RegistryStorage implements SegmentStorage {
   /** Has the checks of {@link #current}. */
   private CompletionStage<Map<String, ChildEntry>> lookUpCurrent(
       List<String> names, Map<String, Optional<byte[]>> stateRows) {
-    GridView before = host.registry().view();
+    GridView before = registry.view();
     checkUnchanged(before);
-    return host.reader().lookUp(number, names, stateRows::put).thenApply(found -> {
+    return reader.lookUp(number, names, stateRows::put).thenApply(found -> {
       checkUnchanged(before);
       return found;
     });
@@ -266,7 +300,7 @@ final class RegistryStorage implements SegmentStorage {
   /** Saves the activation a second query. The row of a child that was running is read again, after the previous holder has been fenced. */
   private void keepStateRow(
       String name, Optional<ChildEntry> entry, Map<String, Optional<byte[]>> stateRows) {
-    Optional<byte[]> row = stateRows.get(host.reader().key(number, name));
+    Optional<byte[]> row = stateRows.get(reader.key(number, name));
     if (row != null
         && entry.map(ChildEntry::isPassivated).orElse(true)
         && segment.supervisor().evicted().isUnresolved(name)) {
@@ -281,14 +315,14 @@ final class RegistryStorage implements SegmentStorage {
 
   private <T> CompletionStage<T> offloadStage(Supplier<CompletionStage<T>> read) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    var unused = CompletableFuture.supplyAsync(read, host.threads().replying())
+    var unused = CompletableFuture.supplyAsync(read, threads.replying())
         .thenCompose(stage -> stage)
         .whenComplete((value, failure) -> {
           Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
           Runnable completion = cause == null
               ? () -> result.complete(value)
               : () -> result.completeExceptionally(cause);
-          if (!host.threads().execute(completion)) {
+          if (!threads.execute(completion)) {
             result.cancel(false);
           }
         });
@@ -297,7 +331,7 @@ final class RegistryStorage implements SegmentStorage {
 
   /** A data grid that is split or merging may answer from a stale replica, and an evicted child would then seem not to exist. */
   private <T> T current(Supplier<T> read) {
-    GridView before = host.registry().view();
+    GridView before = registry.view();
     checkUnchanged(before);
     T result = read.get();
     checkUnchanged(before);
@@ -305,24 +339,24 @@ final class RegistryStorage implements SegmentStorage {
   }
 
   private void checkUnchanged(GridView before) {
-    if (!WriteRule.mayAcknowledge(host.state(), number, before, host.registry().view())) {
+    if (!WriteRule.mayAcknowledge(state.get(), number, before, registry.view())) {
       throw new IllegalStateException("the replica of segment " + number + " may be stale");
     }
   }
 
   @Override
   public boolean evicts() {
-    return number != HeldSegments.LOCAL && host.registry().evicts();
+    return number != HeldSegments.LOCAL && registry.evicts();
   }
 
   @Override
   public boolean isArchived() {
-    return host.reader().archiveOf(number).isPresent();
+    return reader.archiveOf(number).isPresent();
   }
 
   @Override
   public boolean isSettled(String name) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     return reads == 0 && writes.of(name).isEmpty();
   }
 
@@ -335,17 +369,16 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void put(String child, ChildEntry entry) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     writes.add(child, entry);
     segment.passivation.written(child, entry);
-    host.groups().onEntry(child, entry);
-    host.reader().learn(number, child, entry);
-    host.registry().committer().commit(host.reader().key(number, child), entry);
+    reader.beforeWrite(number, child, entry);
+    registry.committer().commit(reader.key(number, child), entry);
   }
 
   @Override
   public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     ChildEntry entry = segment.supervisor().known(child);
     return entry != null && entry.desired() instanceof DesiredState.Ended
         ? states.deletionOfTerminated(child, spec, version)
@@ -354,16 +387,15 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void retryLater(String child) {
-    host.threads().after(Backoff.TOPOLOGY.millis(), () -> segment.supervisor().retryWrite(child));
+    threads.after(Backoff.TOPOLOGY.millis(), () -> segment.supervisor().retryWrite(child));
   }
 
   @Override
   public void handOff(String child, ChildEntry next, SegmentHint to) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     if (states.pendingWrites().inFlight(child).isPresent()) {
-      host.threads()
-          .execute(() ->
-              segment.supervisor().onHandoffResult(child, to.moves(), false)); // not replicated yet
+      threads.execute(() ->
+          segment.supervisor().onHandoffResult(child, to.moves(), false)); // not replicated yet
       return;
     }
     var unused = next.storedSpec()
@@ -377,7 +409,7 @@ final class RegistryStorage implements SegmentStorage {
           if (replicated) {
             send(Handover.of(child, number, next), to, arrived);
           } else {
-            host.threads().after(Backoff.OUTAGE.millis(), () -> arrived.accept(false));
+            threads.after(Backoff.OUTAGE.millis(), () -> arrived.accept(false));
           }
         });
   }
@@ -394,56 +426,54 @@ final class RegistryStorage implements SegmentStorage {
    * succeeded.
    */
   private void send(Handover handover, SegmentHint to, Consumer<Boolean> arrived) {
-    int home = host.reader().homeOf(handover.child());
+    int home = reader.homeOf(handover.child());
     CompletionStage<Reply> received =
-        host.commands().send(to.segment(), registrar -> registrar.receive(handover));
+        commands.send(to.segment(), registrar -> registrar.receive(handover));
     CompletionStage<Reply> referred = home == handover.from()
         ? received
         : received.thenCompose(reply -> reply.kind() == Kind.DONE
-            ? host.commands()
-                .send(
-                    home, registrar -> registrar.refer(handover.child(), to.segment(), to.moves()))
+            ? commands.send(
+                home, registrar -> registrar.refer(handover.child(), to.segment(), to.moves()))
             : received);
     var unused = referred.whenComplete((reply, failure) -> {
       boolean done = failure == null && reply.kind() == Kind.DONE;
-      host.threads().execute(() -> arrived.accept(done));
+      threads.execute(() -> arrived.accept(done));
     });
   }
 
   @Override
   public void purge(List<String> children, TombstoneHorizon horizon) {
-    host.reader().purge(number, children, horizon);
+    reader.purge(number, children, horizon);
   }
 
   /** Any member may find the archive indexed and drop children from the data grid. */
   @Override
   public String horizonName() {
-    return host.reader().archiveOf(number).isPresent()
+    return reader.archiveOf(number).isPresent()
         ? TombstoneHorizon.RESIDENT_NAME
         : TombstoneHorizon.NAME;
   }
 
   @Override
   public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int from, String child) {
-    CompletableFuture<Optional<DesiredState.SavedState>> state = new CompletableFuture<>();
-    host.threads()
-        .read(
-            () -> host.registry()
-                .readState(host.reader().key(from, child), Consistency.ACKNOWLEDGED)
-                .flatMap(ChildEntry::savedState)
-                .map(new StoredPages(host, from, child)::inline),
-            read -> host.threads().execute(() -> state.complete(read)),
-            failed -> host.threads().execute(() -> state.completeExceptionally(failed)));
-    return state;
+    CompletableFuture<Optional<DesiredState.SavedState>> saved = new CompletableFuture<>();
+    threads.read(
+        () -> registry
+            .readState(reader.key(from, child), Consistency.ACKNOWLEDGED)
+            .flatMap(ChildEntry::savedState)
+            .map(new StoredPages(registry, reader, threads, from, child)::inline),
+        read -> threads.execute(() -> saved.complete(read)),
+        failed -> threads.execute(() -> saved.completeExceptionally(failed)));
+    return saved;
   }
 
   @Override
   public boolean mayWrite() {
-    return WriteRule.mayWrite(host.state(), number);
+    return WriteRule.mayWrite(state.get(), number);
   }
 
   @Override
   public boolean mayAcknowledge(GridView before, GridView after) {
-    return WriteRule.mayAcknowledge(host.state(), number, before, after);
+    return WriteRule.mayAcknowledge(state.get(), number, before, after);
   }
 }

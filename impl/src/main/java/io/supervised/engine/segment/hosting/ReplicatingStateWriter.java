@@ -6,27 +6,28 @@ import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.HolderReader;
-import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.segment.Activation;
+import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.StartRequest;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the states of one activation to the data grid, with versions that its segment assigns. Thread-safe. */
 final class ReplicatingStateWriter implements StateWriter {
-  private final SegmentHost host;
-  private final int segment;
+
   private final SegmentStates states;
   private final StartRequest request;
-  private final Activation activation;
   private final SerialExecutor decisions;
   private final PendingStateWrites writes;
+  private final RestoredStates restored;
+  private final SegmentEvents events;
+  private final IntFunction<@Nullable SegmentSupervisor> supervisors;
 
   /**
    * The version of the last change to the restored state, for as long as a newer one from a store may replace it;
@@ -42,14 +43,19 @@ final class ReplicatingStateWriter implements StateWriter {
   private volatile boolean opened;
 
   ReplicatingStateWriter(
-      SegmentHost host, int segment, SegmentStates states, StartRequest request) {
-    this.host = host;
-    this.segment = segment;
+      SegmentStates states,
+      StartRequest request,
+      SerialExecutor decisions,
+      RestoredStates restored,
+      SegmentEvents events,
+      IntFunction<@Nullable SegmentSupervisor> supervisors) {
     this.states = states;
     this.request = request;
-    this.activation = request.activation();
-    this.decisions = host.threads().decisions();
+    this.decisions = decisions;
     this.writes = states.pendingWrites();
+    this.restored = restored;
+    this.events = events;
+    this.supervisors = supervisors;
   }
 
   @Override
@@ -57,7 +63,7 @@ final class ReplicatingStateWriter implements StateWriter {
     HolderReader.CurrentState current = states.readFor(request);
     Optional<ChildEntry> saved = current.entry();
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
-    restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
+    restoredVersion = restored.mayBeOutdated(changed) ? changed : null;
     Snapshot record = saved.map(this::openWith).orElse(Snapshot.NONE);
     lastRecord = record;
     if (!opened) {
@@ -111,8 +117,8 @@ final class ReplicatingStateWriter implements StateWriter {
             return WriteOutcome.ACTIVATION_ENDED.completed();
           }
           return stored
-              ? activation.keepState(request.token(), state)
-              : activation.writeState(request.token(), state, unchangedSince);
+              ? request.activation().keepState(request.token(), state)
+              : request.activation().writeState(request.token(), state, unchangedSince);
         },
         WriteOutcome.LEASE_LOST);
   }
@@ -124,11 +130,11 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public void discardNewerState() {
-    String key = RegistryKey.stateOf(host.reader().key(segment, request.child()));
+    String key = states.stateKey(request.child());
     try {
       newerState().ifPresent(lost -> {
         restoredVersion = null;
-        host.events().stateDiscarded(key, lost);
+        events.stateDiscarded(key, lost);
       });
     } catch (RuntimeException unreadable) { // must not fail the write
       SegmentLog.LOG.debugf(unreadable, "state of '%s' not read", request.child());
@@ -136,12 +142,12 @@ final class ReplicatingStateWriter implements StateWriter {
   }
 
   private Optional<ChildEntry> newerState() {
-    Version restored = restoredVersion;
-    return restored == null
+    Version since = restoredVersion;
+    return since == null
         ? Optional.empty()
         : states
             .readReplicated(request.child())
-            .filter(entry -> entry.decided().compareTo(restored) > 0);
+            .filter(entry -> entry.decided().compareTo(since) > 0);
   }
 
   /** The newest state that the activation may start with, apart from its {@link StateRow}. Blocks. */
@@ -158,17 +164,19 @@ final class ReplicatingStateWriter implements StateWriter {
   }
 
   private Optional<ChildEntry> reserveNow(Snapshot state) {
-    return writes.isRetired() ? Optional.empty() : activation.reserveState(request.token(), state);
+    return writes.isRetired()
+        ? Optional.empty()
+        : request.activation().reserveState(request.token(), state);
   }
 
   @Override
   public byte[] readPage(String page) {
-    return new StoredPages(host, segment, request.child()).read(page);
+    return states.pages(request.child()).read(page);
   }
 
   @Override
   public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
-    String name = RegistryLookup.pageName(segment, request.child(), page);
+    String name = states.pages(request.child()).name(page);
     states.setMayHavePages(request.child(), true);
     return decisions.askLater(
         () -> reserveNow(new Snapshot(0, content).withOldestLineage())
@@ -179,12 +187,15 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public CompletionStage<Boolean> isTerminated() {
-    return host.ask(segment, false, holder -> {
-      ChildEntry entry = holder.known(request.child());
-      return CompletableFuture.completedStage(entry != null
-          && entry.describesChild()
-          && !entry.isPassivated()
-          && !(entry.shouldRun() && entry.desired().startId().equals(request.startId())));
-    });
+    return decisions.askLater(() -> CompletableFuture.completedStage(isTerminatedNow()), false);
+  }
+
+  private boolean isTerminatedNow() {
+    SegmentSupervisor holder = supervisors.apply(states.segment);
+    ChildEntry entry = holder == null ? null : holder.known(request.child());
+    return entry != null
+        && entry.describesChild()
+        && !entry.isPassivated()
+        && !(entry.shouldRun() && entry.desired().startId().equals(request.startId()));
   }
 }

@@ -8,6 +8,8 @@ import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
@@ -18,6 +20,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.ReplicaGuard;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
@@ -35,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +50,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,15 +71,15 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentThreads threads;
   private final SegmentCommandSender commands;
   private final CommandLimit limit;
-  private final GroupWatch groups;
   private final SegmentReader reader;
 
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final SegmentCommits commits;
   private final RestoredStates restored;
-  private final SegmentEnvironment environment = new HostEnvironment(this);
+  private final SegmentEnvironment environment;
+  private final StoredEntities entities;
   private volatile @Nullable Function<HostedSegment, PassivationListener> passivation;
-  private final SegmentMaintenance maintenance = new SegmentMaintenance(this);
+  private final SegmentMaintenance maintenance;
   private final FailedScans failedScans =
       new FailedScans(number -> opened(number) != null, InstantSource.system());
   private volatile Optional<MemoryGuard> memory = Optional.empty();
@@ -95,77 +101,62 @@ public final class SegmentHost implements AutoCloseable {
     this.events = events;
     this.threads = threads;
     this.limit = new CommandLimit(plan.maxQueuedCommands());
-    this.groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
+    GroupWatch groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
     this.commands = commands;
     this.commits =
         new SegmentCommits(registry.committer(), threads, state, reader, segments::get, events);
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
+    EntityExpiry expiry = new EntityExpiry(plan::bean, children);
+    this.entities = new StoredEntities(plan.beans(), children.stateCodec(), expiry);
+    this.environment = new HostEnvironment(
+        plan, state, events, threads, groups, expiry, () -> memory.flatMap(MemoryGuard::refusal));
+
+    this.maintenance = new SegmentMaintenance(
+        segments.values(),
+        plan.hashed(),
+        state,
+        registry,
+        reader,
+        threads,
+        groups,
+        restored,
+        children::isStoreRefusing);
+  }
+
+  private RegistryStorage storageOf(HostedSegment segment) {
+    IntFunction<@Nullable SegmentSupervisor> supervisors = this::find;
+    SegmentStates states = new SegmentStates(
+        segment.number,
+        plan,
+        registry,
+        reader,
+        threads,
+        children,
+        commits,
+        (own, request) -> new ReplicatingStateWriter(
+            own, request, threads.decisions(), restored, events, supervisors));
+    EntityScan scan = new EntityScan(segment.number, registry, reader, entities);
+    return new RegistryStorage(
+        segment, states, scan, registry, reader, threads, state, children, commands, failedScans);
   }
 
   private void reconcile(String child) {
     on(reader.segmentOf(child), segment -> segment.reconcile(child));
   }
 
-  SegmentPlan plan() {
-    return plan;
-  }
-
-  State state() {
-    return state.get();
-  }
-
-  ChildHost children() {
-    return children;
-  }
-
-  ChildRegistry registry() {
-    return registry;
-  }
-
-  SegmentEvents events() {
-    return events;
-  }
-
   public SegmentThreads threads() {
     return threads;
   }
 
-  GroupWatch groups() {
-    return groups;
-  }
-
-  SegmentReader reader() {
-    return reader;
-  }
-
-  SegmentCommits commits() {
-    return commits;
-  }
-
-  SegmentCommandSender commands() {
-    return commands;
-  }
-
-  SegmentEnvironment environment() {
-    return environment;
-  }
-
-  FailedScans failedScans() {
-    return failedScans;
-  }
-
-  RestoredStates restored() {
-    return restored;
+  /** Tells queries which stored entities exist. */
+  public StoredEntities entities() {
+    return entities;
   }
 
   /** Sets the factory of each segment's listener. Must be called before a segment opens. */
   public void setPassivation(Function<HostedSegment, PassivationListener> listeners) {
     passivation = listeners;
-  }
-
-  PassivationListener listenerFor(HostedSegment segment) {
-    return requireNonNull(passivation, "no passivation").apply(segment);
   }
 
   public SegmentMaintenance maintenance() {
@@ -180,10 +171,6 @@ public final class SegmentHost implements AutoCloseable {
     memory = Optional.of(guard);
   }
 
-  Optional<String> memoryShortage() {
-    return memory.flatMap(MemoryGuard::refusal);
-  }
-
   // ---- from the core
 
   /** Opens a segment and runs its children, in the current incarnation of this node. */
@@ -195,7 +182,16 @@ public final class SegmentHost implements AutoCloseable {
         if (present != null) {
           present.pendingWrites.retire();
         }
-        present = new HostedSegment(number, token, this);
+        present = new HostedSegment(
+            number,
+            token,
+            plan,
+            environment,
+            threads,
+            state,
+            children,
+            this::storageOf,
+            requireNonNull(passivation, "no passivation"));
         segments.put(number, present);
       }
       present.open(token);
@@ -204,15 +200,15 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Reports when a segment can move for rebalancing, if that happens soon. */
   public void awaitIdle(AwaitIdle request) {
-    onHosted(request.segment(), segment -> segment.awaitIdle(request));
+    onHosted(request.segment(), segment -> segment.awaitIdle(request, this::isBelowMoveLimit));
   }
 
   /**
    * Busy segments may all become idle at once, so the usual limit on concurrent moves also bounds how many are paused.
    */
-  boolean isBelowMoveLimit() {
+  private boolean isBelowMoveLimit() {
     return segments.values().stream().filter(HostedSegment::isAboutToMove).count()
-        < state().maxConcurrentMoves();
+        < state.get().maxConcurrentMoves();
   }
 
   /** Stops all children of a segment. */
@@ -252,10 +248,52 @@ public final class SegmentHost implements AutoCloseable {
             .forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
   }
 
-  /** Visits the children that should run, whether or not they can, on the thread of the segments. */
-  void forEachWanted(BiConsumer<String, ChildEntry> consumer) {
-    threads.execute(
-        () -> segments.values().forEach(segment -> segment.supervisor().forEachWanted(consumer)));
+  /** Visits this node's children of some beans, including passivated children. Blocks. */
+  public void forEachOf(Collection<SupervisedBean> beans, BiConsumer<String, ChildEntry> action) {
+    Set<String> names =
+        beans.stream().flatMap(bean -> BeanNames.all(bean).stream()).collect(Collectors.toSet());
+    BiConsumer<String, ChildEntry> select = (child, entry) -> {
+      if (plan.specOf(child, entry)
+          .map(StoredSpec::bean)
+          .filter(names::contains)
+          .isPresent()) {
+        action.accept(child, entry);
+      }
+    };
+    Map<String, ChildEntry> wanted = new HashMap<>();
+    threads.execute(() -> held().forEach(each -> each.supervisor().forEachWanted(wanted::put)));
+    CompletableFuture<Map<String, ChildEntry>> visited = new CompletableFuture<>();
+    if (!threads.execute(() -> visited.complete(wanted))) {
+      return;
+    }
+    visited.join().forEach(select);
+    if (beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent())) {
+      for (HostedSegment segment : held()) { // one at a time, since there may be many
+        Map<String, ChildEntry> passivated = segment.storage().passivatedOf(names);
+        passivated.keySet().removeIf(wanted::containsKey);
+        passivated.forEach(select);
+      }
+    }
+  }
+
+  /** The bean that an entry names, if this node has it. */
+  public Optional<SupervisedBean> recordedBean(String child, ChildEntry entry) {
+    return plan.specOf(child, entry).flatMap(plan::bean);
+  }
+
+  /** A name for an operator's request; empty if this node cannot answer for it now. Blocks. */
+  public Optional<HeldChild> heldChild(int number, String name) {
+    return ask(
+            number,
+            Optional.<HeldChild>empty(),
+            supervisor -> new HeldChild(
+                    requireNonNull(segments.get(number)),
+                    name,
+                    plan,
+                    threads,
+                    () -> find(number) == supervisor)
+                .ifResponsible())
+        .join();
   }
 
   /** The entry of a name in a segment that is open on this node; empty for an evicted child. */
@@ -419,8 +457,7 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** Null if this node does not have the segment. */
-  @Nullable
-  SegmentSupervisor find(int number) {
+  private @Nullable SegmentSupervisor find(int number) {
     HostedSegment present = segments.get(number);
     return present == null ? null : present.supervisor();
   }
@@ -430,7 +467,7 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** Runs an action on a segment, if this node has it, on the thread of the segments. */
-  void onHosted(int number, Consumer<HostedSegment> change) {
+  private void onHosted(int number, Consumer<HostedSegment> change) {
     threads.execute(() -> {
       HostedSegment present = segments.get(number);
       if (present != null) {
@@ -440,7 +477,7 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** Asks a segment on the thread of the segments; completes with {@code absent} if this node does not have it, or the question fails. */
-  <T> CompletableFuture<T> ask(
+  private <T> CompletableFuture<T> ask(
       int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
     return threads.decisions().askLater(() -> answer(number, absent, question), absent);
   }
@@ -495,7 +532,7 @@ public final class SegmentHost implements AutoCloseable {
     }
 
     private void forward(LiveChild child, Consumer<SegmentSupervisor> report) {
-      onHosted(child.plan().segment(), segment -> report.accept(segment.supervisor()));
+      on(child.plan().segment(), report);
     }
 
     @Override

@@ -1,20 +1,25 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.Archiver;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.segment.EvictedNames;
 import io.supervised.engine.segment.SegmentLog;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Keeps the held segments in step with the registry: reads them again after changes of membership, purges tombstones and evicts. Thread-safe. */
 public final class SegmentMaintenance {
@@ -25,22 +30,47 @@ public final class SegmentMaintenance {
   /** Announces that a member reads the archive. The data grid must stay complete for any other member. */
   public static final String ARCHIVE_LABEL = "supervised.archive";
 
-  private final SegmentHost host;
+  private final Collection<HostedSegment> held;
+  private final int hashedSegments;
+  private final Supplier<State> state;
+  private final ChildRegistry registry;
+  private final SegmentReader reader;
+  private final SegmentThreads threads;
+  private final GroupWatch groups;
+  private final RestoredStates restored;
+  private final BooleanSupplier storeRefusing;
   private final Map<HostedSegment, Archiver> archivers = new HashMap<>(); // guarded by this
   private Set<UUID> gridMembers = Set.of();
 
-  SegmentMaintenance(SegmentHost host) {
-    this.host = host;
+  SegmentMaintenance(
+      Collection<HostedSegment> held,
+      int hashedSegments,
+      Supplier<State> state,
+      ChildRegistry registry,
+      SegmentReader reader,
+      SegmentThreads threads,
+      GroupWatch groups,
+      RestoredStates restored,
+      BooleanSupplier storeRefusing) {
+    this.held = held;
+    this.hashedSegments = hashedSegments;
+    this.state = state;
+    this.registry = registry;
+    this.reader = reader;
+    this.threads = threads;
+    this.groups = groups;
+    this.restored = restored;
+    this.storeRefusing = storeRefusing;
   }
 
   /** Starts to notify children of changes in their groups; the registry must be open. */
   public void watchGroups() {
-    host.groups().begin();
+    groups.begin();
   }
 
   /** To be called periodically. */
   public void reconcileGroups() {
-    host.groups().reconcileAll();
+    groups.reconcileAll();
   }
 
   /**
@@ -49,16 +79,16 @@ public final class SegmentMaintenance {
    * @param mayHaveNewEntries whether a node may have brought entries that only its disk had
    */
   public void membersChanged(boolean mayHaveNewEntries) {
-    host.groups().membersChanged();
+    groups.membersChanged();
     if (mayHaveNewEntries) {
-      host.threads().execute(this::readAgain);
+      threads.execute(this::readAgain);
     }
   }
 
   /** The view of the data grid has changed. New members may come from another partition, with other entries. */
   public void gridChanged(GridView grid) {
-    host.threads().execute(() -> {
-      host.held().removeIf(each -> each.supervisor().isClosed() && !each.isHeld());
+    threads.execute(() -> {
+      held.removeIf(each -> each.supervisor().isClosed() && !each.isHeld());
       boolean grown = !gridMembers.containsAll(grid.members());
       gridMembers = grid.members();
       if (grown) {
@@ -69,27 +99,25 @@ public final class SegmentMaintenance {
 
   /** Rewrites what this node knows of segments that were lost: after an accepted loss, the data grid lacks the children that still run here. */
   public void recovered(Set<Integer> hashed) {
-    host.threads()
-        .execute(() -> host.held().forEach(each -> {
-          if (each.number == HeldSegments.LOCAL
-              || hashed.contains(each.number % host.plan().hashed())) {
-            each.supervisor().rewriteEntries();
-          }
-        }));
+    threads.execute(() -> held.forEach(each -> {
+      if (each.number == HeldSegments.LOCAL || hashed.contains(each.number % hashedSegments)) {
+        each.supervisor().rewriteEntries();
+      }
+    }));
   }
 
   private void readAgain() {
-    if (host.registry().isOpen()) {
-      host.restored().reloadOutdated();
-      host.held().forEach(each -> each.storage().refresh());
+    if (registry.isOpen()) {
+      restored.reloadOutdated();
+      held.forEach(each -> each.storage().refresh());
     }
   }
 
   /** Purges tombstones where that is worth it; to be called periodically. */
   public void compact() {
-    host.threads().execute(() -> {
-      long loaded = host.held().stream().mapToLong(SegmentMaintenance::loaded).sum();
-      for (HostedSegment each : host.held()) {
+    threads.execute(() -> {
+      long loaded = held.stream().mapToLong(SegmentMaintenance::loaded).sum();
+      for (HostedSegment each : held) {
         int evicted = each.supervisor().evicted().estimate();
         if ((evicted == 0 || loaded < MAX_LOADED)
             && !each.storage().isReading()
@@ -108,11 +136,10 @@ public final class SegmentMaintenance {
 
   /** Drops the passivated children that were not used since the previous call. */
   public void evict() {
-    host.threads()
-        .execute(() -> host.held().forEach(each -> {
-          each.states().dropLookedUpRows();
-          each.supervisor().evicted().sweep();
-        }));
+    threads.execute(() -> held.forEach(each -> {
+      each.states().dropLookedUpRows();
+      each.supervisor().evicted().sweep();
+    }));
   }
 
   /**
@@ -121,13 +148,13 @@ public final class SegmentMaintenance {
    * @param age how long an entry stays there, at least
    */
   public synchronized void evictFromGrid(Duration age) {
-    archivers.keySet().retainAll(new HashSet<>(host.held()));
-    for (HostedSegment each : host.held()) {
+    archivers.keySet().retainAll(new HashSet<>(held));
+    for (HostedSegment each : held) {
       if (mayEvictFromGrid(each)) {
         try {
           archivers
-              .computeIfAbsent(each, held -> host.registry().archiverOf(held.number))
-              .sweep(host.reader().horizon(each.number), age, () -> mayEvictFromGrid(each));
+              .computeIfAbsent(each, absent -> registry.archiverOf(each.number))
+              .sweep(reader.horizon(each.number), age, () -> mayEvictFromGrid(each));
         } catch (RuntimeException unavailable) { // the entries stay until the next call
           SegmentLog.LOG.debugf(
               unavailable, "segment %d not evicted from the data grid", each.number);
@@ -137,13 +164,13 @@ public final class SegmentMaintenance {
   }
 
   private boolean mayEvictFromGrid(HostedSegment segment) {
-    if (host.reader().archiveOf(segment.number).filter(ArchiveReader::isIndexed).isEmpty()) {
+    if (reader.archiveOf(segment.number).filter(ArchiveReader::isIndexed).isEmpty()) {
       return false;
     }
-    GridView grid = host.registry().view();
-    List<Member> members = host.state().members();
+    GridView grid = registry.view();
+    List<Member> members = state.get().members();
     return segment.supervisor().isOpen()
-        && !host.children().isStoreRefusing()
+        && !storeRefusing.getAsBoolean()
         && segment.storage().mayAcknowledge(grid, grid)
         && grid.members().size()
             <= members.size() // a node that is joining has announced nothing yet

@@ -6,6 +6,7 @@ import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.store.table.TransactionalRows;
@@ -104,6 +105,23 @@ public record SegmentPlan(
 
   List<DeclaredChild> declaredIn(int segment) {
     return declared.getOrDefault(segment, List.of());
+  }
+
+  /** The declaration of a child that starts automatically; empty if no bean declares it. */
+  Optional<DeclaredChild> declaration(String child) {
+    return declaredIn(homeOf.applyAsInt(child)).stream()
+        .filter(each -> each.name().equals(child))
+        .findFirst();
+  }
+
+  /** Empty for a child that the level 1 release has passivated, or that a bean of another node declares. */
+  Optional<StoredSpec> specOf(String child, ChildEntry entry) {
+    return entry.storedSpec().or(() -> declaration(child).map(DeclaredChild::spec));
+  }
+
+  /** The bean of a child, if this node has it. */
+  Optional<SupervisedBean> bean(StoredSpec spec) {
+    return Optional.ofNullable(beans.get(spec.bean()));
   }
 
   /** Whether this node has the bean, and its children are not activated on demand. */

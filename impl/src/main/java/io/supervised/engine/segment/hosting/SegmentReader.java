@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Maps names to their segments and registry keys, and reads the registry entries of a segment. Thread-safe. */
-final class SegmentReader {
+final class SegmentReader implements EntityScan.Entries {
 
   private final SegmentPlan plan;
   private final ChildRegistry registry;
@@ -68,20 +68,19 @@ final class SegmentReader {
     return RegistryKey.segment(child).orElseGet(() -> homeOf(child));
   }
 
-  /** The key of a name in a segment. */
-  String key(int segment, String child) {
+  @Override
+  public String key(int segment, String child) {
     return segment == homeOf(child) ? child : RegistryKey.placed(segment, child);
   }
 
-  /** The declaration of a child that starts automatically; empty if no bean declares it. */
-  Optional<DeclaredChild> declared(String child) {
-    return plan.declaredIn(homeOf(child)).stream()
-        .filter(declared -> declared.name().equals(child))
-        .findFirst();
+  /** Notes an entry that this node is about to write. */
+  void beforeWrite(int segment, String child, ChildEntry entry) {
+    groups.onEntry(child, entry);
+    learn(segment, child, entry);
   }
 
   /** Records where a name was placed, from its entry in a segment. */
-  void learn(int segment, String child, ChildEntry entry) {
+  private void learn(int segment, String child, ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Placed placed) {
       names.learn(child, new SegmentHint(placed.segment(), entry.moves()));
     } else if (segment != homeOf(child) && !(entry.desired() instanceof DesiredState.Moved)) {
@@ -100,13 +99,15 @@ final class SegmentReader {
   record Names(Map<String, ChildEntry> entries, int omitted, boolean complete) {}
 
   /** The archive, if it may have children of a segment. Placed and per-node children stay in the data grid. */
-  Optional<ArchiveReader> archiveOf(int segment) {
+  @Override
+  public Optional<ArchiveReader> archiveOf(int segment) {
     return registry
         .archive()
         .filter(any -> segment != HeldSegments.LOCAL && segment < plan.hashed());
   }
 
-  TombstoneHorizon horizon(int segment) {
+  @Override
+  public TombstoneHorizon horizon(int segment) {
     return registry.horizon(name -> key(segment, name));
   }
 
@@ -146,8 +147,8 @@ final class SegmentReader {
     return entries;
   }
 
-  /** The same, together with all other names of the segment. */
-  Map<String, ChildEntry> withPassivated(int segment, Collection<String> beans) {
+  @Override
+  public Map<String, ChildEntry> withPassivated(int segment, Collection<String> beans) {
     TombstoneHorizon horizon = horizon(segment);
     Map<String, ChildEntry> entries = new HashMap<>(
         archiveOf(segment).map(archive -> archive.entries(segment, beans)).orElse(Map.of()));
@@ -241,7 +242,7 @@ final class SegmentReader {
   private boolean dependsOnArchive(String key, ChildEntry entry) {
     return ArchiveReader.covers(key)
         && !(entry.desired() instanceof DesiredState.Placed)
-        && declared(key).isEmpty()
+        && plan.declaration(key).isEmpty()
         && entry
             .storedSpec()
             .filter(spec -> !entry.isPassivated() && plan.neverPassivates(spec))

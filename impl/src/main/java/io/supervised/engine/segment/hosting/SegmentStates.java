@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -9,6 +10,7 @@ import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.HolderReader;
@@ -26,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -35,8 +38,13 @@ final class SegmentStates {
   /** Owns what remains of a terminated child, so that no child takes it for its state. */
   private static final UUID NO_START_ID = new UUID(0, 1);
 
-  private final int segment;
-  private final SegmentHost host;
+  final int segment;
+  private final SegmentPlan plan;
+  private final ChildRegistry registry;
+  private final SegmentReader reader;
+  private final SegmentThreads threads;
+  private final ChildHost children;
+  private final BiFunction<SegmentStates, StartRequest, ReplicatingStateWriter> writers;
   private final PendingStateWrites pendingWrites;
 
   /** The writer of each running activation. */
@@ -48,14 +56,36 @@ final class SegmentStates {
   /** The state rows that recent lookups have read together with the entries. Each serves one activation, unless the child's state is written first. */
   private final Map<String, Optional<byte[]>> lookedUp = new ConcurrentHashMap<>();
 
-  SegmentStates(int segment, SegmentHost host) {
+  SegmentStates(
+      int segment,
+      SegmentPlan plan,
+      ChildRegistry registry,
+      SegmentReader reader,
+      SegmentThreads threads,
+      ChildHost children,
+      SegmentCommits commits,
+      BiFunction<SegmentStates, StartRequest, ReplicatingStateWriter> writers) {
     this.segment = segment;
-    this.host = host;
-    this.pendingWrites = host.commits().of(segment, lookedUp::remove);
+    this.plan = plan;
+    this.registry = registry;
+    this.reader = reader;
+    this.threads = threads;
+    this.children = children;
+    this.writers = writers;
+    this.pendingWrites = commits.of(segment, lookedUp::remove);
   }
 
   PendingStateWrites pendingWrites() {
     return pendingWrites;
+  }
+
+  StoredPages pages(String child) {
+    return new StoredPages(registry, reader, threads, segment, child);
+  }
+
+  /** The registry key of a child's state. */
+  String stateKey(String child) {
+    return RegistryKey.stateOf(reader.key(segment, child));
   }
 
   /** The newest state of a child, including writes in flight; for any thread that may block. */
@@ -64,7 +94,7 @@ final class SegmentStates {
   }
 
   Optional<ChildEntry> readReplicated(String child) {
-    return host.registry().readState(host.reader().key(segment, child), Consistency.ACKNOWLEDGED);
+    return registry.readState(reader.key(segment, child), Consistency.ACKNOWLEDGED);
   }
 
   /** As {@link #read}, for an activation. The data grid suffices for a child that is never passivated, if the archive is unavailable. */
@@ -73,18 +103,18 @@ final class SegmentStates {
     if (inFlight.isPresent()) {
       return new HolderReader.CurrentState(inFlight, false);
     }
-    String key = host.reader().key(segment, activation.child());
+    String key = reader.key(segment, activation.child());
     Optional<byte[]> row = lookedUp.remove(activation.child());
-    if (host.registry().archive().isPresent() && host.plan().neverPassivates(activation.spec())) {
-      Optional<ChildEntry> copy = host.registry().readState(key, Consistency.IN_SYNC);
-      if (host.children().isStoreRefusing()
+    if (registry.archive().isPresent() && plan.neverPassivates(activation.spec())) {
+      Optional<ChildEntry> copy = registry.readState(key, Consistency.IN_SYNC);
+      if (children.isStoreRefusing()
           && (copy.isPresent() || (mayHaveNoRecord(activation) && !activation.hasState()))) {
         return new HolderReader.CurrentState(copy, false);
       }
     }
     return row == null
-        ? host.registry().forHolder().currentState(key, activation.hasState())
-        : host.registry().forHolder().currentState(key, activation.hasState(), () -> row);
+        ? registry.forHolder().currentState(key, activation.hasState())
+        : registry.forHolder().currentState(key, activation.hasState(), () -> row);
   }
 
   /** Keeps the state row of a child that is passivated or unknown, until {@link #dropLookedUpRows}. */
@@ -124,8 +154,8 @@ final class SegmentStates {
   }
 
   StateWriter writerFor(StartRequest activation) {
-    assert host.threads().isCurrent();
-    ReplicatingStateWriter grid = new ReplicatingStateWriter(host, segment, this, activation);
+    assert threads.isCurrent();
+    ReplicatingStateWriter grid = writers.apply(this, activation);
     running.put(activation.child(), grid);
     return row(activation.child(), activation.spec())
         .<StateWriter>map(row -> new RowStateWriter(row, grid, activation.startId()))
@@ -134,17 +164,15 @@ final class SegmentStates {
 
   /** The row of a state that may be written in transactions, which includes that of a bean that this node lacks. */
   Optional<StateRow> row(String child, StoredSpec spec) {
-    SupervisedBean bean = host.plan().beans().get(spec.bean());
-    return host.plan()
-        .rows()
+    SupervisedBean bean = plan.beans().get(spec.bean());
+    return plan.rows()
         .filter(rows -> bean == null || bean.hasTransactionalState())
-        .map(rows ->
-            new StateRow(rows, RegistryKey.stateOf(host.reader().key(segment, child)), child));
+        .map(rows -> new StateRow(rows, stateKey(child), child));
   }
 
   /** Claims a row and copies it to the data grid, which lacks the last commit if its node has died; completes with whether all members have it. */
   CompletionStage<Boolean> replicate(StateRow row, Version version, BooleanSupplier stillNeeded) {
-    return host.threads()
+    return threads
         .offload(() -> {
           try {
             return Optional.of(row.claim(version, read(row.child())));
@@ -160,13 +188,13 @@ final class SegmentStates {
 
   /** Records that the child currently has no activation here. */
   void onChildStopped(String child) {
-    assert host.threads().isCurrent();
+    assert threads.isCurrent();
     running.remove(child);
     withoutPages.remove(child);
   }
 
   private boolean isStateless(StoredSpec spec) {
-    SupervisedBean bean = host.plan().beans().get(spec.bean());
+    SupervisedBean bean = plan.beans().get(spec.bean());
     return bean != null && bean.state().isEmpty();
   }
 
@@ -189,7 +217,7 @@ final class SegmentStates {
       return () -> delete(child, spec, version, known, Ledger.remainderOf(known), mayHavePages);
     }
     return () -> withRecordBefore(version, child, record -> {
-      host.children().deliveries().dropped(child, PendingWork.of(record).messages());
+      children.deliveries().dropped(child, PendingWork.of(record).messages());
       if (Ledger.losesReminders(record)) {
         LedgerLog.LOG.remindersDeleted(child);
       }
@@ -199,17 +227,16 @@ final class SegmentStates {
 
   /** A later record is that of the next child of the name. */
   private void withRecordBefore(Version version, String child, Consumer<Snapshot> action) {
-    host.threads()
-        .read(
-            () -> read(child)
-                .filter(entry -> entry.written().compareTo(version) < 0)
-                .map(entry -> entry.stateOf(entry.desired().startId()))
-                .orElse(Snapshot.NONE),
-            record -> host.threads().execute(() -> action.accept(record)),
-            failed -> {
-              LedgerLog.LOG.outboxUnknown(child, failed);
-              host.threads().execute(() -> action.accept(Snapshot.NONE));
-            });
+    threads.read(
+        () -> read(child)
+            .filter(entry -> entry.written().compareTo(version) < 0)
+            .map(entry -> entry.stateOf(entry.desired().startId()))
+            .orElse(Snapshot.NONE),
+        record -> threads.execute(() -> action.accept(record)),
+        failed -> {
+          LedgerLog.LOG.outboxUnknown(child, failed);
+          threads.execute(() -> action.accept(Snapshot.NONE));
+        });
   }
 
   private void delete(
@@ -233,7 +260,7 @@ final class SegmentStates {
         .write(child, new ChildEntry(left, version, version, null))
         .thenAccept(outcome -> {
           if (outcome.isSafe() && mayHavePages) {
-            new StoredPages(host, segment, child).removeBefore(version);
+            pages(child).removeBefore(version);
           }
         });
   }

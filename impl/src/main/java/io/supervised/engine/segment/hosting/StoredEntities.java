@@ -3,6 +3,7 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Match.Position;
 import io.supervised.engine.codec.index.QueryLog;
@@ -13,13 +14,14 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.history.EntityFacts;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from its entry and its stored state whether an entity exists, and reads its indexed values. Thread-safe. */
-public record StoredEntities(SegmentHost host) {
+public record StoredEntities(
+    Map<String, SupervisedBean> beans, Codec stateCodec, EntityExpiry expiry) {
 
   /** An entity with a committed state, which may have expired since it was read. */
   public record Entity(String id, ChildEntry entry, boolean hasWork, IndexedValues values) {}
@@ -44,12 +46,12 @@ public record StoredEntities(SegmentHost host) {
     IndexedValues values = selection
         .schema()
         .read(own)
-        .orElseGet(() -> Optional.ofNullable(host.plan().beans().get(bean))
+        .orElseGet(() -> Optional.ofNullable(beans.get(bean))
             .flatMap(SupervisedBean::state)
             .orElseThrow(
                 () -> QueryLog.LOG.unreadable(name, "the node that holds it lacks its bean"))
             .indexed()
-            .decode(name, selection.schema(), own, host.children().stateCodec()));
+            .decode(name, selection.schema(), own, stateCodec));
     return new Entity(
         EntityType.idAfter(selection.prefix(), name),
         entry,
@@ -68,7 +70,7 @@ public record StoredEntities(SegmentHost host) {
 
   /** The present time by which entities expire, in epoch milliseconds. */
   public long expiryClock() {
-    return host.environment().expiryClock();
+    return expiry.now();
   }
 
   /** The position of an entity in a result; null if it has none, or has expired. */
@@ -77,21 +79,9 @@ public record StoredEntities(SegmentHost host) {
     return position == null || hasExpired(entity) ? null : position;
   }
 
-  /** An entry that is not passivated can be overdue after a failover or a restart, until its activation has ended. */
   private boolean hasExpired(Entity entity) {
-    ChildEntry entry = entity.entry();
-    if (entry.isPassivated()) {
-      return host.environment().hasExpired(entry);
-    }
-    long usedUntil = entry.history().entity().usedUntil();
-    return usedUntil != EntityFacts.UNTRACKED
-        && !entity.hasWork()
-        && entry
-            .storedSpec()
-            .flatMap(host.environment()::bean)
-            .filter(bean -> bean.crons().isEmpty())
-            .flatMap(SupervisedBean::expiry)
-            .filter(limit -> expiryClock() - usedUntil >= limit.toMillis())
-            .isPresent();
+    return entity.entry().isPassivated()
+        ? expiry.hasExpired(entity.entry())
+        : !entity.hasWork() && expiry.isOverdue(entity.entry());
   }
 }

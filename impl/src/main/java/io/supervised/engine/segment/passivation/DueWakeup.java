@@ -9,10 +9,11 @@ import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.hosting.HostedSegment;
 import io.supervised.engine.segment.hosting.PassivationListener;
-import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.segment.hosting.SegmentThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,7 +47,8 @@ public final class DueWakeup {
   private static final int MAX_IN_FLIGHT = 256;
 
   private final OnDemandChildren children;
-  private final SegmentHost segments;
+  private final Collection<HostedSegment> hosted;
+  private final SegmentThreads threads;
   private final ChildHost host;
   private final Supplier<Instant> clock;
   private final BooleanSupplier heapIsLow;
@@ -69,12 +71,14 @@ public final class DueWakeup {
 
   public DueWakeup(
       OnDemandChildren children,
-      SegmentHost segments,
+      Collection<HostedSegment> hosted,
+      SegmentThreads threads,
       ChildHost host,
       Supplier<Instant> clock,
       BooleanSupplier heapIsLow) {
     this.children = children;
-    this.segments = segments;
+    this.hosted = hosted;
+    this.threads = threads;
     this.host = host;
     this.clock = clock;
     this.heapIsLow = heapIsLow;
@@ -83,8 +87,7 @@ public final class DueWakeup {
   /** Creates the index of a segment that this node begins to hold. */
   public PassivationListener index(HostedSegment segment) {
     return indexes.computeIfAbsent(
-        segment,
-        held -> new PassivatedIndex(held, segments.threads(), this::dueTime, this::onChange));
+        segment, held -> new PassivatedIndex(held, threads, this::dueTime, this::onChange));
   }
 
   /** Called once the node has joined. From then on, a change of an index leads to a check. */
@@ -107,7 +110,7 @@ public final class DueWakeup {
   private void checkSoon() {
     if (started && checksSoon.compareAndSet(false, true)) {
       try {
-        segments.threads().after(SOON_MILLIS, () -> {
+        threads.after(SOON_MILLIS, () -> {
           checksSoon.set(false);
           check();
         });
@@ -140,8 +143,8 @@ public final class DueWakeup {
     }
     int limit = host.isStoreRefusing() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
 
-    segments.threads().execute(() -> {
-      indexes.keySet().retainAll(new HashSet<>(segments.held()));
+    threads.execute(() -> {
+      indexes.keySet().retainAll(new HashSet<>(hosted));
       List<PassivatedIndex> open = new ArrayList<>(open());
       Collections.rotate(open, turn++); // no segment starves the others
       scanNext(open.iterator(), now);
@@ -162,7 +165,7 @@ public final class DueWakeup {
 
   /** One segment at a time, which bounds the heap that scans take. */
   private void scanNext(Iterator<PassivatedIndex> open, Instant now) {
-    assert segments.threads().isCurrent();
+    assert threads.isCurrent();
     while (!scanning && open.hasNext()) {
       PassivatedIndex index = open.next();
       if (index.needsScan(now) && index.segment().mayWrite()) {
@@ -178,7 +181,7 @@ public final class DueWakeup {
   }
 
   private void activateIfDue(PassivatedIndex index, String child, Instant now) {
-    assert segments.threads().isCurrent();
+    assert threads.isCurrent();
     SegmentSupervisor supervisor = index.segment().supervisor();
     activating++;
     var unused = supervisor

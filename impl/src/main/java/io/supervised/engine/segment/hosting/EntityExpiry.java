@@ -1,0 +1,70 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Expiry;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.history.EntityFacts;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when an entity expires, and whether it has. Thread-safe. */
+public record EntityExpiry(
+    Function<StoredSpec, Optional<SupervisedBean>> beans, ChildHost children) {
+
+  /** Null unless the child is an entity that expires. */
+  public @Nullable Expiry atPassivation(String child, StoredSpec spec, long usedUntil) {
+    Optional<Duration> limit = beans.apply(spec).flatMap(SupervisedBean::expiry);
+    if (limit.isEmpty()) {
+      return null;
+    }
+    long nanos = children.timerClock().nanoTime();
+    long lastUse =
+        children.find(child).map(live -> live.idleSince().orElse(nanos)).orElse(nanos);
+    long idleSince = Math.min(usedUntil, now() - TimeUnit.NANOSECONDS.toMillis(nanos - lastUse));
+    return new Expiry(idleSince + limit.get().toMillis(), idleSince);
+  }
+
+  /** An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node without the bean cannot decide. */
+  public boolean hasExpired(ChildEntry passivated) {
+    Expiry expiry = passivated.expiry();
+    return expiry != null
+        && expiry.due() <= now()
+        && passivated
+            .storedSpec()
+            .flatMap(beans)
+            .filter(bean -> !hasTickBefore(expiry.due(), bean, passivated))
+            .flatMap(SupervisedBean::expiry)
+            .filter(limit -> now() - expiry.idleSince() >= limit.toMillis())
+            .isPresent();
+  }
+
+  private boolean hasTickBefore(long time, SupervisedBean bean, ChildEntry entry) {
+    return !entry.history().ticks().isEmpty()
+        && bean.crons().stream()
+            .flatMap(cron -> cron.dueTime(entry.history().ticks(), children.startedAt()).stream())
+            .anyMatch(tick -> tick.toEpochMilli() < time);
+  }
+
+  /** The present time by which entities expire, in epoch milliseconds. */
+  public long now() {
+    return children.deliveries().clock().millis();
+  }
+
+  /** An entry that is not passivated can be overdue after a failover or a restart, until its activation has ended. */
+  boolean isOverdue(ChildEntry running) {
+    long usedUntil = running.history().entity().usedUntil();
+    return usedUntil != EntityFacts.UNTRACKED
+        && running
+            .storedSpec()
+            .flatMap(beans)
+            .filter(bean -> bean.crons().isEmpty())
+            .flatMap(SupervisedBean::expiry)
+            .filter(limit -> now() - usedUntil >= limit.toMillis())
+            .isPresent();
+  }
+}
