@@ -93,7 +93,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule segments_only_decide = noClasses()
       .that()
-      .resideInAPackage(ENGINE + ".segment")
+      .resideInAnyPackage(
+          ENGINE + ".segment", ENGINE + ".segment.registrar", ENGINE + ".segment.entity")
       .should()
       .dependOnClassesThat()
       .resideInAnyPackage("java.nio..", "java.net..")

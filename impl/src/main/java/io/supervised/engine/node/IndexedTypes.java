@@ -11,7 +11,7 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.store.query.IndexedType;
 import io.supervised.engine.segment.directory.SupervisorScope;
-import io.supervised.engine.segment.hosting.StoredEntities;
+import io.supervised.engine.segment.entity.StoredEntities;
 import io.supervised.engine.segment.placement.BeanLabels;
 import java.util.ArrayList;
 import java.util.Collections;

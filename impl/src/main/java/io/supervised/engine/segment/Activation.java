@@ -94,12 +94,12 @@ public final class Activation {
   }
 
   /** Whether the child is starting or active, and has not been asked to stop. */
-  boolean isRunning() {
+  public boolean isRunning() {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
 
   /** Whether the instance has to stop, or is stopping. */
-  boolean isEnding() {
+  public boolean isEnding() {
     return !isIdle() && (outdated || phase == Phase.STOPPING);
   }
 
@@ -120,12 +120,12 @@ public final class Activation {
   }
 
   /** Whether another start operation has replaced the one under which this activation began. */
-  boolean isOfAnotherStart() {
+  public boolean isOfAnotherStart() {
     return !startId.equals(decision.startId());
   }
 
   /** The event that describes this activation; empty unless it is active. */
-  Optional<ChildEvent> active() {
+  public Optional<ChildEvent> active() {
     return phase == Phase.ACTIVE ? Optional.ofNullable(token).map(record::event) : Optional.empty();
   }
 
@@ -151,7 +151,7 @@ public final class Activation {
   }
 
   /** The token of the last activation, or of the next one if there was none. */
-  Token lastToken() {
+  public Token lastToken() {
     ChildInfo report = decision.entry().report();
     Token reported = report == null ? nextToken() : report.token();
     return token == null ? reported : token;
@@ -313,7 +313,7 @@ public final class Activation {
         decision.whenReplicated(), (outcome, known) -> known ? outcome : WriteOutcome.LEASE_LOST);
   }
 
-  PendingWork work() {
+  public PendingWork work() {
     return work;
   }
 
@@ -491,7 +491,7 @@ public final class Activation {
   }
 
   /** Ends the backoff, if the child is waiting in one. */
-  void endBackoff() {
+  public void endBackoff() {
     if (phase == Phase.BACKOFF) {
       phase = Phase.IDLE;
       decision.onChildStopped();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * about the child and applies them to its {@link Activation}: see {@link #reconcile}. Not thread-safe, except for
  * {@link #entry}.
  */
-final class ChildController {
+public final class ChildController {
 
   private final String name;
   private final SegmentContext context;
@@ -45,7 +45,7 @@ final class ChildController {
   /** The move count of the handoff that the target segment has not answered yet; 0 if none is pending. */
   private long pendingMove;
 
-  /** The {@link DeferredTermination} that the child is committing, if any. */
+  /** The {@code DeferredTermination} that the child is committing, if any. */
   private UUID endingBy = DesiredState.NO_OPERATION;
 
   /** Creates the controller of a declared child that has no registry entry. */
@@ -83,25 +83,25 @@ final class ChildController {
     this.activation = new Activation(name, index, grant, context, decision, record);
   }
 
-  String name() {
+  public String name() {
     return name;
   }
 
   /** Whether the child runs or should run. */
-  boolean isWanted() {
+  public boolean isWanted() {
     return entry().shouldRun();
   }
 
-  StoredSpec spec() {
+  public StoredSpec spec() {
     return record.spec();
   }
 
   /** The current entry; for any thread. */
-  ChildEntry entry() {
+  public ChildEntry entry() {
     return decision.entry();
   }
 
-  Activation activation() {
+  public Activation activation() {
     return activation;
   }
 
@@ -116,7 +116,7 @@ final class ChildController {
   }
 
   /** Whether the child was given up, alone or with its group. */
-  boolean isGivenUp() {
+  public boolean isGivenUp() {
     return record.isGivenUp() || group.isGivenUp();
   }
 
@@ -162,21 +162,21 @@ final class ChildController {
   // ---- decisions of users
 
   /** Starts the child for a user. */
-  CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
+  public CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
     record.resetForNewStart(spec, entry());
     activation.setStartCause(StartCause.of(operation));
     return run(operation, spec, Reply.of(Kind.DONE));
   }
 
   /** Activates a passivated child; replies once all members know. */
-  CompletionStage<Reply> wake(Reply reply) {
+  public CompletionStage<Reply> wake(Reply reply) {
     record.wake(spec());
     activation.setStartCause(StartCause.WAKE);
     return run(decision.startId(), spec(), reply);
   }
 
   /** Passivates the child; replies once all members know and it has stopped. */
-  CompletionStage<Reply> passivate(DesiredState.Passivated identity) {
+  public CompletionStage<Reply> passivate(DesiredState.Passivated identity) {
     fresh = false;
     record.wake(identity.spec());
     decision.passivate(identity.startId(), activation.work());
@@ -193,35 +193,35 @@ final class ChildController {
     return replyWhenReplicated(reply);
   }
 
-  boolean wasStartedBy(UUID operation) {
+  public boolean wasStartedBy(UUID operation) {
     return decision.desired() instanceof DesiredState.Started started
         && started.operation().equals(operation);
   }
 
   /** Terminates the child for a user. */
-  CompletionStage<Reply> terminate(UUID operation, boolean stopped) {
+  public CompletionStage<Reply> terminate(UUID operation, boolean stopped) {
     fresh = false;
     decision.end(operation);
     return replyWhenDone(Reply.of(Kind.DONE), stopped);
   }
 
-  UUID endingBy() {
+  public UUID endingBy() {
     return endingBy;
   }
 
-  void endingBy(UUID operation) {
+  public void endingBy(UUID operation) {
     endingBy = operation;
   }
 
-  /** Records a {@link DeferredTermination}, so that its repetition does not end a successor; replies once all members know. */
-  CompletionStage<Reply> recordTermination(UUID operation) {
+  /** Records a {@code DeferredTermination}, so that its repetition does not end a successor; replies once all members know. */
+  public CompletionStage<Reply> recordTermination(UUID operation) {
     record.addTermination(operation);
     decision.make(decision.desired(), entry().report());
     return replyWhenReplicated(Reply.of(Kind.DONE));
   }
 
   /** As {@link io.supervised.engine.child.activation.ActivationListener#use}. */
-  CompletionStage<OptionalLong> use() {
+  public CompletionStage<OptionalLong> use() {
     boolean isCovered = record.usedUntil() != EntityFacts.UNTRACKED
         && record.usedUntil() >= context.node().expiryClock();
     if (!isCovered) {
@@ -237,7 +237,7 @@ final class ChildController {
   }
 
   /** What is known about the existence of a child that should run. */
-  Presence presence() {
+  public Presence presence() {
     Presence presence = activation.presence();
     // The activation does not know yet of a use that has just been recorded.
     return presence == Presence.OVERDUE && record.usedUntil() >= context.node().expiryClock()
@@ -246,12 +246,12 @@ final class ChildController {
   }
 
   /** Answers the repetition of a termination, which must not wait for a later child of the name to stop. */
-  CompletionStage<Reply> replyWhenTerminated(boolean stopped) {
+  public CompletionStage<Reply> replyWhenTerminated(boolean stopped) {
     return replyWhenDone(Reply.of(Kind.DONE), stopped && (!isWanted() || activation.isEnding()));
   }
 
   /** Restarts the child for a user; if requested, replies only once the old instance has stopped. */
-  CompletionStage<Reply> restart(UUID operation, boolean stopped) {
+  public CompletionStage<Reply> restart(UUID operation, boolean stopped) {
     RecentOperations known = restartedBy == null ? new RecentOperations() : restartedBy;
     restartedBy = known;
     if (known.add(operation) && !resetRestartBudget()) {
@@ -261,7 +261,7 @@ final class ChildController {
   }
 
   /** Resets the child's restart budget; returns whether it was given up. */
-  boolean resetRestartBudget() {
+  public boolean resetRestartBudget() {
     record.restarts().resetBudget();
     boolean was = record.isGivenUp();
     if (was) {
@@ -273,13 +273,13 @@ final class ChildController {
   }
 
   /** Records a decision about a name that does not run; replies once all members know. */
-  CompletionStage<Reply> recordDecision(DesiredState desired, Reply reply) {
+  public CompletionStage<Reply> recordDecision(DesiredState desired, Reply reply) {
     decision.make(desired);
     return replyWhenReplicated(reply);
   }
 
   /** Replies once all members know of the current decision. */
-  CompletionStage<Reply> replyWhenReplicated(Reply reply) {
+  public CompletionStage<Reply> replyWhenReplicated(Reply reply) {
     return decision.replyWhenReplicated(reply);
   }
 
@@ -291,14 +291,14 @@ final class ChildController {
   }
 
   /** As {@link #replyWhenReplicated}, for a caller that chooses whether it also waits for the child to stop. */
-  CompletionStage<Reply> replyWhenDone(Reply reply, boolean awaitStop) {
+  public CompletionStage<Reply> replyWhenDone(Reply reply, boolean awaitStop) {
     return awaitStop ? replyWhenReplicatedAndStopped(reply) : replyWhenReplicated(reply);
   }
 
   // ---- moves between segments
 
   /** Moves the child to another segment with another constraint, for a user; replies once all members know. */
-  CompletionStage<Reply> move(UUID operation, int to, String constraint) {
+  public CompletionStage<Reply> move(UUID operation, int to, String constraint) {
     fresh = false;
     record.moveHistory(record.moveHistory().moved(operation));
     ChildInfo last = decision.entry().report();
@@ -350,7 +350,7 @@ final class ChildController {
   }
 
   /** Receives the child from another segment; replies once all members know. */
-  CompletionStage<Reply> receive(ChildEntry incoming) {
+  public CompletionStage<Reply> receive(ChildEntry incoming) {
     fresh = true;
     DesiredState.Started started = (DesiredState.Started) incoming.desired();
     StoredSpec spec = context.effectiveSpec(name, started);
@@ -361,7 +361,7 @@ final class ChildController {
   }
 
   /** Records the segment that has the child after this many moves; replies once all members know. */
-  CompletionStage<Reply> refer(int segment, long moves) {
+  public CompletionStage<Reply> refer(int segment, long moves) {
     record.moveHistory(
         new MoveHistory(moves, DesiredState.NO_OPERATION, record.moveHistory().minToken()));
     decision.make(new DesiredState.Placed(segment));

@@ -19,7 +19,7 @@ public record Handover(String child, int from, byte[] entry) {
   }
 
   /** Decodes the entry; empty if a newer version wrote it in a format that this one does not know. */
-  Optional<ChildEntry> read() {
+  public Optional<ChildEntry> read() {
     return EntryCodec.read(child, entry);
   }
 }

@@ -109,7 +109,7 @@ public interface Registrar {
   @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, never compared
   record StartOrder(String child, UUID operation, byte[] spec) {
 
-    boolean isOfNoUser() {
+    public boolean isOfNoUser() {
       return operation.equals(DesiredState.NO_OPERATION);
     }
   }
@@ -121,30 +121,30 @@ public interface Registrar {
    */
   record Reply(Kind kind, String detail) {
 
-    static Reply of(Kind kind) {
+    public static Reply of(Kind kind) {
       return new Reply(kind, "");
     }
 
     /** The reply for a child that already exists on the given node. */
-    static Reply present(ClusterNode node) {
+    public static Reply present(ClusterNode node) {
       return new Reply(Kind.PRESENT, node.incarnation() + " " + node.name());
     }
 
     /** The reply for a name that belongs to another segment after this many moves. */
-    static Reply elsewhere(int segment, long moves) {
+    public static Reply elsewhere(int segment, long moves) {
       return new Reply(Kind.ELSEWHERE, new SegmentHint(segment, moves).text());
     }
 
-    static Reply number(int number) {
+    public static Reply number(int number) {
       return new Reply(Kind.DONE, Integer.toString(number));
     }
 
-    static CompletionStage<Reply> unsettled() {
+    public static CompletionStage<Reply> unsettled() {
       return of(Kind.UNSETTLED).now();
     }
 
     /** Returns this reply as a completed stage. */
-    CompletionStage<Reply> now() {
+    public CompletionStage<Reply> now() {
       return CompletableFuture.completedFuture(this);
     }
 

@@ -65,6 +65,6 @@ public interface SegmentChildren {
     return CompletableFuture.completedStage(false);
   }
 
-  /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */
+  /** Answered by {@code SegmentPassivation.expire}, if the bean of this passivated child lets unused children expire. */
   default void expireLater(String child, ChildEntry passivated) {}
 }

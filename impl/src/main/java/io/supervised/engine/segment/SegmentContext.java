@@ -32,7 +32,7 @@ public record SegmentContext(
   }
 
   /** The terminations that a new child must remember when it replaces an entry, for as long as their tombstones would have been retained. */
-  RecentTerminations terminationsAfter(ChildEntry replaced) {
+  public RecentTerminations terminationsAfter(ChildEntry replaced) {
     long now = node.now().toEpochMilli();
     RecentTerminations earlier = replaced.history().entity().terminations().at(now);
     return replaced.desired() instanceof DesiredState.Ended ended

@@ -101,7 +101,7 @@ public final class SegmentSupervisor {
   }
 
   /** As {@link #resolving}, with an answer that depends on why the lookup has failed. */
-  <T> CompletionStage<T> resolvingOr(
+  public <T> CompletionStage<T> resolvingOr(
       String name, Function<Throwable, T> unavailable, Supplier<CompletionStage<T>> operation) {
     Consumer<ChildEntry> adopt = entry -> {
       names.learn(name, entry);
@@ -348,11 +348,11 @@ public final class SegmentSupervisor {
   // ---- for the registrar
 
   /** Whether this node may currently make decisions about the segment's names. */
-  boolean mayDecide() {
+  public boolean mayDecide() {
     return phase == Phase.OPEN && context.storage().mayWrite();
   }
 
-  SegmentContext context() {
+  public SegmentContext context() {
     return context;
   }
 
@@ -367,14 +367,14 @@ public final class SegmentSupervisor {
   }
 
   /** Replicates the state that a child brings from another segment. */
-  CompletionStage<WriteOutcome> importState(String child, DesiredState.SavedState state) {
+  public CompletionStage<WriteOutcome> importState(String child, DesiredState.SavedState state) {
     Version now = grant.nextWrite();
     return context.states().write(child, new ChildEntry(state, now, now, null));
   }
 
   /** The controller of a child that runs, should run, or is still stopping. */
   @Nullable
-  ChildController controller(String name) {
+  public ChildController controller(String name) {
     return names.controller(name);
   }
 
@@ -384,12 +384,12 @@ public final class SegmentSupervisor {
   }
 
   /** Whether all members are known to have the tombstone of a name. */
-  boolean isKnownToHaveEnded(String name) {
+  public boolean isKnownToHaveEnded(String name) {
     return names.hasReplicatedTombstone(name);
   }
 
   /** Makes a decision about a name, then reconciles its child. */
-  CompletionStage<Reply> decide(
+  public CompletionStage<Reply> decide(
       String name, Function<ChildController, CompletionStage<Reply>> decision) {
     ChildController controller = names.controllerForDecision(name);
     CompletionStage<Reply> reply = decision.apply(controller);
@@ -398,12 +398,12 @@ public final class SegmentSupervisor {
   }
 
   /** Replies once all members know of the existing decision about a name. */
-  CompletionStage<Reply> replyWhenReplicated(String name, Reply reply) {
+  public CompletionStage<Reply> replyWhenReplicated(String name, Reply reply) {
     return decide(name, controller -> controller.replyWhenReplicated(reply));
   }
 
   /** Adopts a restored entry with the {@link #nextVersion}, and replies once all members have it. */
-  CompletionStage<Reply> importEntry(String name, ChildEntry entry) {
+  public CompletionStage<Reply> importEntry(String name, ChildEntry entry) {
     names.learn(name, entry);
     return replyWhenReplicated(name, Reply.of(Registrar.Kind.DONE));
   }

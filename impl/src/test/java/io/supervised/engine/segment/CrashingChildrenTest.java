@@ -13,6 +13,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.registrar.SegmentRegistrar;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

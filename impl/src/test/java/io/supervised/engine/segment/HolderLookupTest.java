@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.entity.SegmentPassivation;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;

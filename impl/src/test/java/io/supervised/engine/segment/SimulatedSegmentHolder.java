@@ -18,6 +18,7 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.segment.hosting.PendingStateWrites;
+import io.supervised.engine.segment.registrar.SegmentRegistrar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.ledger.PendingDelivery;
-import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.segment.registrar.StateReplacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -20,7 +20,7 @@ import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
-import io.supervised.engine.segment.hosting.MemoryGuard;
+import io.supervised.engine.segment.memory.MemoryGuard;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.SegmentLog;
-import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.segment.registrar.StateReplacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

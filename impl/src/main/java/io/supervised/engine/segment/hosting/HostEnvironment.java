@@ -12,6 +12,7 @@ import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.RestartBackoff;
 import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.segment.entity.EntityExpiry;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;

@@ -27,6 +27,7 @@ import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
+import io.supervised.engine.segment.query.EntityScan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -16,6 +16,7 @@ import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.query.EntityScan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -12,7 +12,7 @@ import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentFixture;
-import io.supervised.engine.segment.SegmentRegistrar;
+import io.supervised.engine.segment.registrar.SegmentRegistrar;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment;
+package io.supervised.engine.segment.registrar;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
@@ -15,8 +15,13 @@ import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.RecentTerminations;
 import io.supervised.engine.registry.history.SupervisionHistory;
+import io.supervised.engine.segment.ChildController;
+import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.segment.SegmentContext;
+import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,9 +1,9 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.memory;
 
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.SharedSignal;
 import io.supervised.engine.segment.OperationLog;
-import io.supervised.engine.segment.hosting.HeapGauge.Level;
+import io.supervised.engine.segment.memory.HeapGauge.Level;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;

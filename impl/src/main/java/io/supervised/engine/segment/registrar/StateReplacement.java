@@ -1,11 +1,15 @@
-package io.supervised.engine.segment;
+package io.supervised.engine.segment.registrar;
 
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.segment.Activation;
+import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentSupervisor;
+import io.supervised.engine.segment.entity.SegmentPassivation;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;

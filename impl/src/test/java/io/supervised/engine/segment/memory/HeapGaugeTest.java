@@ -1,8 +1,8 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.segment.hosting.HeapGauge.Level;
+import io.supervised.engine.segment.memory.HeapGauge.Level;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.memory;
 
 import java.lang.ref.Reference;
 import java.util.concurrent.TimeUnit;

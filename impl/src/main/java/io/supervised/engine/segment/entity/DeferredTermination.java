@@ -1,11 +1,16 @@
-package io.supervised.engine.segment;
+package io.supervised.engine.segment.entity;
 
 import io.supervised.Token;
 import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.segment.Activation;
+import io.supervised.engine.segment.ChildController;
+import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentChildren;
+import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -18,14 +23,14 @@ import java.util.concurrent.TimeUnit;
  *
  * @param stopped as for {@link Registrar#terminate}
  */
-record DeferredTermination(
+public record DeferredTermination(
     SegmentSupervisor segment, String child, UUID operation, boolean stopped) {
 
   /** Usually the events are delivered by then, and the reply finds the child gone. */
   private static final long WAIT_FOR_END_MILLIS = 1_000;
 
   /** Only an activation can tell whether the messages that the entry counts are events. */
-  Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
+  public Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
     if (entry.work().messages() == 0 || !segment.context().children().deliversEvents(child)) {
       return Optional.empty();
     }
@@ -33,7 +38,7 @@ record DeferredTermination(
     return Optional.of(Reply.unsettled());
   }
 
-  Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
+  public Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
     Activation activation = controller.activation();
     SegmentChildren children = segment.context().children();
     if (!children.deliversEvents(child) || controller.isGivenUp()) {
@@ -61,7 +66,7 @@ record DeferredTermination(
    * Whether an earlier attempt has begun to commit, and has not recorded its end. The entry cannot tell whether the present child is a successor,
    * so a repetition must not act.
    */
-  boolean isInDoubt(ChildEntry entry) {
+  public boolean isInDoubt(ChildEntry entry) {
     ChildController controller = segment.controller(child);
     return entry.wasTerminatedBy(attempt())
         && (controller == null || !controller.endingBy().equals(operation));

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.entity;
 
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment;
+package io.supervised.engine.segment.entity;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,8 +7,10 @@ import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -85,7 +87,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   }
 
   /** Deletes an entity whose time has passed, so that no answer depends on how far the periodic check has come. The name must be loaded. */
-  void expireIfOverdue(String child) {
+  public void expireIfOverdue(String child) {
     ChildEntry known = segment.known(child);
     ChildController present = segment.controller(child);
     boolean overdue =
@@ -122,7 +124,8 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   }
 
   /** Runs an operation that needs a running child, after activating the child if it is passivated. */
-  CompletionStage<Reply> withActiveChild(String child, Supplier<CompletionStage<Reply>> operation) {
+  public CompletionStage<Reply> withActiveChild(
+      String child, Supplier<CompletionStage<Reply>> operation) {
     ChildEntry known = segment.known(child);
     if (known == null || !known.isPassivated()) {
       return operation.get();
@@ -134,7 +137,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   }
 
   /** Answers the start of a passivated child as that of a running one. */
-  CompletionStage<Reply> start(String child, UUID operation, StoredSpec wanted) {
+  public CompletionStage<Reply> start(String child, UUID operation, StoredSpec wanted) {
     ChildEntry known = requireNonNull(segment.known(child));
     if (!(known.desired() instanceof DesiredState.Passivated passivated)) {
       return identifyThen(child, known, Optional.of(wanted), () -> start(child, operation, wanted));

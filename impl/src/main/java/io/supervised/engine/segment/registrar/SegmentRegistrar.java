@@ -1,4 +1,4 @@
-package io.supervised.engine.segment;
+package io.supervised.engine.segment.registrar;
 
 import static java.util.Objects.requireNonNull;
 
@@ -10,9 +10,17 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.ChildController;
+import io.supervised.engine.segment.Handover;
+import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
+import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.segment.SegmentMatches;
+import io.supervised.engine.segment.SegmentSupervisor;
+import io.supervised.engine.segment.entity.DeferredTermination;
+import io.supervised.engine.segment.entity.SegmentPassivation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.memory;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

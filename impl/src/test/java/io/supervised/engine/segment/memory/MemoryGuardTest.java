@@ -1,9 +1,9 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.segment.hosting.HeapGauge.Level;
-import io.supervised.engine.segment.hosting.MemoryGuard.Scope;
+import io.supervised.engine.segment.memory.HeapGauge.Level;
+import io.supervised.engine.segment.memory.MemoryGuard.Scope;
 import org.junit.jupiter.api.Test;
 
 class MemoryGuardTest {

@@ -1,9 +1,9 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.query;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.segment.hosting.StoredEntities.Entity;
+import io.supervised.engine.segment.entity.StoredEntities.Entity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.memory;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,9 +1,12 @@
-package io.supervised.engine.segment;
+package io.supervised.engine.segment.registrar;
 
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.segment.ChildController;
+import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;

@@ -1,4 +1,4 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.query;
 
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.Match.Position;
@@ -12,8 +12,9 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.SegmentMatches;
-import io.supervised.engine.segment.hosting.DecodedEntities.Decoded;
-import io.supervised.engine.segment.hosting.StoredEntities.Entity;
+import io.supervised.engine.segment.entity.StoredEntities;
+import io.supervised.engine.segment.entity.StoredEntities.Entity;
+import io.supervised.engine.segment.query.DecodedEntities.Decoded;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Scans the entities whose names hash to one segment, wherever they have moved. It remembers the values that it has read while there is memory, and
  * reuses them as long as the entry and the state have the same bytes. Blocks. Thread-safe.
  */
-final class EntityScan {
+public final class EntityScan {
   private final int segment;
   private final ChildRegistry registry;
   private final Entries reader;
@@ -39,7 +40,7 @@ final class EntityScan {
   private record LastScan(IndexSchema schema, DecodedEntities entities) {}
 
   /** Reads the registry by segment. */
-  interface Entries {
+  public interface Entries {
     /** The key of a name in a segment. */
     String key(int segment, String child);
 
@@ -51,14 +52,14 @@ final class EntityScan {
     Map<String, ChildEntry> withPassivated(int segment, Collection<String> beans);
   }
 
-  EntityScan(int segment, ChildRegistry registry, Entries reader, StoredEntities stored) {
+  public EntityScan(int segment, ChildRegistry registry, Entries reader, StoredEntities stored) {
     this.segment = segment;
     this.registry = registry;
     this.reader = reader;
     this.stored = stored;
   }
 
-  SegmentMatches select(Selection selection) {
+  public SegmentMatches select(Selection selection) {
     List<Entity> entities = reader.archiveOf(segment).isPresent()
         ? withArchive(selection)
         : registry.guard().read(segment, () -> inGrid(selection));

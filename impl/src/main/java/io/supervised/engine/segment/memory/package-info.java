@@ -1,0 +1,5 @@
+/** Watches the heap, and refuses new children while it is nearly full. {@code MemoryGuard} is the entry point. */
+@NullMarked
+package io.supervised.engine.segment.memory;
+
+import org.jspecify.annotations.NullMarked;
