@@ -69,6 +69,13 @@ class ArchitectureTest {
       .dependOnClassesThat()
       .resideInAnyPackage(
           "io.supervised.engine.node",
+          "io.supervised.engine.node.handoff",
+          "io.supervised.engine.node.health",
+          "io.supervised.engine.node.loop",
+          "io.supervised.engine.node.probe",
+          "io.supervised.engine.node.query",
+          "io.supervised.engine.node.schedule",
+          "io.supervised.engine.node.watch",
           "io.supervised.engine.segment.command",
           "io.supervised.engine.segment.directory",
           "io.supervised.engine.segment.hosting",

@@ -21,8 +21,8 @@ import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
-import io.supervised.engine.node.NodeDeliveryProbe;
-import io.supervised.engine.node.NodeTimerProbe;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeTimerProbe;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.BackupCluster;
@@ -324,7 +324,7 @@ class ArchivedEntitiesTest {
   private static void advance(ClusterSupervisor node, Duration ahead) {
     Clock clock = Clock.offset(Clock.systemUTC(), ahead);
     NodeDeliveryProbe deliveries = DeliveryControl.probe(node).orElseThrow();
-    NodeTimerProbe timers = new NodeTimerProbe(deliveries.node());
+    NodeTimerProbe timers = deliveries.timers();
     timers.useClock(clock);
     deliveries.useClock(clock);
     timers.clockChanged();

@@ -5,23 +5,23 @@ import io.supervised.engine.admin.AdminContext;
 import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
 import io.supervised.engine.admin.DeliveryRoutes;
-import io.supervised.engine.admin.EntityRoutes;
 import io.supervised.engine.admin.FormatReport;
 import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.LossRoute;
 import io.supervised.engine.admin.MetricRoutes;
 import io.supervised.engine.admin.RecentEvents;
-import io.supervised.engine.admin.SearchRoute;
 import io.supervised.engine.admin.StateRoutes;
+import io.supervised.engine.admin.entity.EntityQueryRoute;
+import io.supervised.engine.admin.entity.EntityRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.event.NodeHealth;
+import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import java.util.List;
@@ -45,14 +45,14 @@ final class AdminWiring {
     Supervisor supervisor =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
-    ClusterOperator operator = MaintenanceWiring.operator(node);
     NodeWiring parts = node.parts();
+    ClusterOperator operator = MaintenanceWiring.operator(parts);
     Supplier<FormatReport> formats =
         () -> FormatReport.of(parts.formats, parts.loop.state().members());
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
         supervisor,
-        node.directory().passivated(),
+        parts.directory.passivated(),
         monitor::calls,
         operator::activity,
         events,
@@ -63,7 +63,7 @@ final class AdminWiring {
         monitor.certificates(),
         formats,
         meters::lastBackup);
-    LockTable locks = MaintenanceWiring.locks(node);
+    LockTable locks = MaintenanceWiring.locks(parts);
     JobRoutes jobs = new JobRoutes(operator);
     record Details(Optional<?> lock, List<?> jobs) {}
     AdminRouteTable routes = AdminRoutes.of(
@@ -73,22 +73,22 @@ final class AdminWiring {
     new MetricRoutes(operator, monitor::missingNodes, formats).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     new EntityRoutes(
-            node.directory(),
+            parts.directory,
             supervisor,
             plan.beans(),
             configuration.supervisors().keySet())
         .addTo(routes);
-    new SearchRoute(node).addTo(routes);
+    new EntityQueryRoute(configuration, plan.beans(), node.queries()).addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",
         new LossRoute(
-            node,
             configuration.cluster().store(),
             () -> parts.registry.guard().lost(),
+            node::acceptLoss,
             configuration.cluster().segments()),
         "dry-run");
-    BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
+    BackupRoutes.addTo(routes, MaintenanceWiring.backups(parts));
     return routes;
   }
 }

@@ -53,7 +53,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   private final NodePlan plan;
   private final RecentEvents events = new RecentEvents(Clock.systemUTC());
   final NodeSlot slot;
-  private final NodeMeters meters;
+  private final NodeMeters meters = new NodeMeters();
   private volatile boolean joined;
   private Optional<AdminEndpoint> admin = Optional.empty();
 
@@ -91,7 +91,6 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       NodeSlot slot) {
     super(SupervisorScope.unnamed(configuration.supervisors().keySet()), slot, Optional.empty());
     this.slot = slot;
-    this.meters = new NodeMeters(slot);
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
     CallRules.check(types);
     List<String> violations = GroupRules.violations(beans);
@@ -189,8 +188,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private Node join(Optional<ReloadingContext> adminTls, long startNanos) {
     Node joining = Node.connect(plan);
-    MaintenanceWiring.install(joining);
-    meters.attach(joining.parts());
+    MaintenanceWiring.install(joining.parts(), meters);
     adminTls.ifPresent(tls -> joining.monitor().watchCertificate("admin", tls));
     slot.set(joining); // from here on, children and observers can use the supervisor
     try {

@@ -2,14 +2,14 @@ package io.supervised.engine;
 
 import io.supervised.Supervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.node.NodeDeliveryProbe;
-import io.supervised.engine.node.NodeTimerProbe;
+import io.supervised.engine.node.Node;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gives the test kit access to a supervisor's beans, {@link NodeDeliveryProbe} and {@link NodeTimerProbe}. */
+/** Gives the test kit access to a supervisor's beans, {@link NodeDeliveryProbe} and {@code NodeTimerProbe}. */
 public final class DeliveryControl {
 
   private DeliveryControl() {}
@@ -18,8 +18,8 @@ public final class DeliveryControl {
   public static void useClocks(
       ClusterSupervisor supervisor, InstantSource deliveries, InstantSource timers) {
     supervisor.slot.beforeJoin(node -> {
-      new NodeDeliveryProbe(node).useClock(deliveries);
-      new NodeTimerProbe(node).useClock(timers);
+      node.probe().useClock(deliveries);
+      node.probe().timers().useClock(timers);
     });
   }
 
@@ -35,6 +35,11 @@ public final class DeliveryControl {
 
   /** Empty unless the node is running. */
   public static Optional<NodeDeliveryProbe> probe(ClusterSupervisor supervisor) {
-    return supervisor.slot.current().map(NodeDeliveryProbe::new);
+    return node(supervisor).map(Node::probe);
+  }
+
+  /** Empty unless the node is running; never starts it. */
+  public static Optional<Node> node(ClusterSupervisor supervisor) {
+    return supervisor.slot.current();
   }
 }

@@ -1,9 +1,9 @@
 package io.supervised.engine;
 
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFaults;
+import io.supervised.engine.node.probe.NodeFaults;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.Optional;
 
 /** Injects failures into a node, for tests that run several nodes in one JVM. The node does not recover from any of them. */
 public final class FaultInjection {
@@ -13,7 +13,7 @@ public final class FaultInjection {
   /** Stops the node without a farewell, so that its peers see a killed process. Returns once its children have stopped. */
   public static void crash(ClusterSupervisor supervisor) {
     synchronized (supervisor) { // the lock of start and close
-      inject(supervisor, NodeFaults::crash);
+      supervisor.slot.current().ifPresent(Node::crash);
       supervisor.slot.set(null);
     }
   }
@@ -24,33 +24,32 @@ public final class FaultInjection {
    * @return the action that destroys the instances of its children, to release their resources after a test
    */
   public static Runnable kill(ClusterSupervisor supervisor) {
-    Runnable cleanup =
-        supervisor.slot.current().map(NodeFaults::suspendCallbacks).orElse(() -> {});
+    Runnable cleanup = faults(supervisor).map(NodeFaults::suspendCallbacks).orElse(() -> {});
     crash(supervisor);
     return cleanup;
   }
 
   /** Partitions the node from the others, so that neither side can determine whether the other is alive. */
   public static void cutOff(ClusterSupervisor supervisor) {
-    inject(supervisor, NodeFaults::silence);
+    faults(supervisor).ifPresent(NodeFaults::silence);
   }
 
   /** Partitions the node and freezes its clock, so that it considers its lease valid whatever the others do meanwhile. */
   public static void pause(ClusterSupervisor supervisor) {
-    inject(supervisor, NodeFaults::pause);
+    faults(supervisor).ifPresent(NodeFaults::pause);
   }
 
   /** Drops the passivated children that a database has had for the given time from the data grid, sooner than the node would. Not a failure. */
   public static void evictFromGrid(ClusterSupervisor supervisor, Duration age) {
-    inject(supervisor, node -> NodeFaults.evictFromGrid(node, age));
+    faults(supervisor).ifPresent(node -> node.evictFromGrid(age));
   }
 
   /** The number of passivated children that the data grid has evicted from the heap, but still holds. */
   public static long passivatedInGrid(ClusterSupervisor supervisor) {
-    return NodeFaults.passivatedInGrid(supervisor.slot.current().orElseThrow());
+    return faults(supervisor).orElseThrow().passivatedInGrid();
   }
 
-  private static void inject(ClusterSupervisor supervisor, Consumer<Node> fault) {
-    supervisor.slot.current().ifPresent(fault);
+  private static Optional<NodeFaults> faults(ClusterSupervisor supervisor) {
+    return supervisor.slot.current().map(Node::faults);
   }
 }

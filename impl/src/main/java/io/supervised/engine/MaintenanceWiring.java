@@ -10,12 +10,10 @@ import io.supervised.engine.admin.operator.OperatorEndpoint;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
-import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -23,15 +21,10 @@ import java.util.function.BooleanSupplier;
 /** Connects backups, the view of locks and operators' requests to a running node. */
 final class MaintenanceWiring {
 
-  private static final Duration RESTORE_CHECK_INTERVAL = Duration.ofSeconds(1);
-
-  private static final Duration FORMAT_CHECK_INTERVAL = Duration.ofSeconds(1);
-
   private MaintenanceWiring() {}
 
   /** Registers the services of the admin area that every node has, with or without an admin endpoint. To be called before the join. */
-  static void install(Node node) {
-    NodeWiring parts = node.parts();
+  static void install(NodeWiring parts, NodeMeters meters) {
     LocalOperator operator = localOperator(parts);
     BooleanSupplier leased = () -> WriteRule.mayWrite(parts.loop.stateNow(), HeldSegments.LOCAL);
     parts.serveAtRegistrars(registrar ->
@@ -40,18 +33,23 @@ final class MaintenanceWiring {
     // polled, because the problem list must not wait for a distributed registry
     AtomicReference<List<Problem>> restores = new AtomicReference<>(List.of());
     parts.lifecycle.everyBlocking(
-        RESTORE_CHECK_INTERVAL,
+        ClusterRestore.CHECK_INTERVAL,
         () -> parts.segments.poll(
             RegistryKey.stateOf(RestoreMarker.NAME),
             marker -> restores.set(ClusterRestore.problems(parts.registry))));
     parts.lifecycle.reports(restores::get);
     FormatRiseLog formats = new FormatRiseLog(parts.formats);
     parts.lifecycle.onJoin(formats::check);
-    parts.lifecycle.every(FORMAT_CHECK_INTERVAL, formats::check);
+    parts.lifecycle.every(FormatRiseLog.INTERVAL, formats::check);
+    meters.attach(
+        parts.lifecycle,
+        parts.segments,
+        parts.registry,
+        parts.configuration.cluster().store(),
+        parts.host.deliveries());
   }
 
-  static BackupContext backups(Node node) {
-    NodeWiring parts = node.parts();
+  static BackupContext backups(NodeWiring parts) {
     ClusterOptions cluster = parts.configuration.cluster();
     return new BackupContext(
         cluster.name(),
@@ -64,10 +62,9 @@ final class MaintenanceWiring {
         parts.survey);
   }
 
-  static LockTable locks(Node node) {
-    NodeWiring parts = node.parts();
+  static LockTable locks(NodeWiring parts) {
     return new LockTable(
-        parts.plan.beans().stream()
+        parts.names.beans().stream()
             .filter(bean -> bean.name().equals(LockTable.BEAN))
             .findFirst(),
         parts.lookup,
@@ -78,7 +75,7 @@ final class MaintenanceWiring {
 
   private static LocalOperator localOperator(NodeWiring parts) {
     return new LocalOperator(
-        parts.plan.beans(),
+        parts.names.beans(),
         parts.host,
         parts.segments,
         parts.stateCodec,
@@ -89,8 +86,7 @@ final class MaintenanceWiring {
         parts.threads.callbacks());
   }
 
-  static ClusterOperator operator(Node node) {
-    NodeWiring parts = node.parts();
+  static ClusterOperator operator(NodeWiring parts) {
     return new ClusterOperator(localOperator(parts), parts.survey, parts.names, parts.lookup);
   }
 }

@@ -1,17 +1,18 @@
 package io.supervised.engine;
 
 import io.supervised.engine.admin.backup.BackupMarker;
-import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.child.delivery.NodeDeliveries;
+import io.supervised.engine.node.schedule.Lifecycle;
+import io.supervised.engine.node.schedule.Lifecycle.Stage;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.StoreMetrics;
-import java.time.Duration;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Instant;
 import java.util.Optional;
 
 /** The measurements of a node that no other component reports: to telemetry, and in the status. Outlives the node's incarnations. Thread-safe. */
 public final class NodeMeters {
-
-  private static final Duration BACKUP_CHECK_INTERVAL = Duration.ofSeconds(2);
 
   /** Receives durations on the node's own threads. Must neither block nor throw. */
   public interface Observer {
@@ -23,33 +24,34 @@ public final class NodeMeters {
     void reminderStarted(String bean, long lateMillis);
   }
 
-  private final NodeSlot slot;
+  private record Sources(
+      ChildRegistry registry, Optional<Store> store, NodeDeliveries deliveries) {}
+
+  private volatile Optional<Sources> running = Optional.empty();
   private volatile Optional<Observer> observer = Optional.empty();
   private volatile Optional<Instant> lastBackup = Optional.empty();
 
-  NodeMeters(NodeSlot slot) {
-    this.slot = slot;
-  }
+  NodeMeters() {}
 
   /** To be called before the join. */
-  void attach(NodeWiring parts) {
+  void attach(
+      Lifecycle lifecycle,
+      SegmentHost segments,
+      ChildRegistry registry,
+      Optional<Store> store,
+      NodeDeliveries deliveries) {
+    running = Optional.of(new Sources(registry, store, deliveries));
+    lifecycle.onStop(Stage.CONNECTIONS, () -> running = Optional.empty());
     lastBackup = Optional.empty();
     // polled, because a report must not wait for a distributed registry
-    Runnable poll = () -> parts.segments.poll(
+    Runnable poll = () -> segments.poll(
         BackupMarker.KEY, marker -> lastBackup = Optional.of(BackupMarker.timeOf(marker)));
-    parts.lifecycle.onJoin(poll);
-    parts.lifecycle.everyBlocking(BACKUP_CHECK_INTERVAL, poll);
-    parts
-        .configuration
-        .cluster()
-        .store()
-        .ifPresent(store ->
-            store.onWrite(nanos -> observer.ifPresent(present -> present.storeWritten(nanos))));
-    parts
-        .host
-        .deliveries()
-        .onReminder(
-            (bean, late) -> observer.ifPresent(present -> present.reminderStarted(bean, late)));
+    lifecycle.onJoin(poll);
+    lifecycle.everyBlocking(BackupMarker.POLL_INTERVAL, poll);
+    store.ifPresent(
+        used -> used.onWrite(nanos -> observer.ifPresent(present -> present.storeWritten(nanos))));
+    deliveries.onReminder(
+        (bean, late) -> observer.ifPresent(present -> present.reminderStarted(bean, late)));
   }
 
   /** Replaces the observer. */
@@ -64,23 +66,18 @@ public final class NodeMeters {
 
   /** The entries that this node has not stored yet; empty unless it runs with a store. */
   public Optional<Integer> storeBacklog() {
-    return slot.current()
-        .flatMap(node -> node.parts().configuration.cluster().store())
-        .flatMap(Store::metrics)
-        .map(StoreMetrics::backlog);
+    return running.flatMap(Sources::store).flatMap(Store::metrics).map(StoreMetrics::backlog);
   }
 
   /** The attempts to write an entry through Infinispan instead of straight to its owners, since the node has joined. */
   public long gridWrites() {
-    return slot.current()
-        .map(node -> node.parts().registry.committer().gridWrites())
-        .orElse(0L);
+    return running.map(node -> node.registry().committer().gridWrites()).orElse(0L);
   }
 
   /** The parked reminders and messages of this node's children, including the passivated ones. */
   public long parkedDeliveries() {
-    return slot.current().stream()
-        .flatMap(node -> node.parts().host.deliveries().parkedByChild().values().stream())
+    return running.stream()
+        .flatMap(node -> node.deliveries().parkedByChild().values().stream())
         .mapToLong(Integer::longValue)
         .sum();
   }

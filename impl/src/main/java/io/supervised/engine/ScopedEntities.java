@@ -12,7 +12,6 @@ import io.supervised.engine.call.SupervisorLocator;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.index.QueryLog;
-import io.supervised.engine.node.EntityReader;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.query.Query;
@@ -106,15 +105,13 @@ record ScopedEntities<T>(
         .filter(each -> each.entity().filter(entity::equals).isPresent())
         .findAny()
         .orElseThrow(() -> QueryLog.LOG.noBean(entity.name()));
-    return new Query(new QuerySource(bean, scope.prefix() + entity.prefix(), this::node, deadline));
+    return new Query(
+        new QuerySource(bean, scope.prefix() + entity.prefix(), () -> node().queries(), deadline));
   }
 
   private <R> R read(Function<BeanChildren, R> query) {
     Node node = node();
-    return new EntityReader(node, entity.name())
-        .read(
-            deadline.orElse(node.parts().configuration.calls().deadline()),
-            () -> query.apply(childrenOn(node)));
+    return node.entities(entity.name(), deadline).read(() -> query.apply(childrenOn(node)));
   }
 
   private Node node() {

@@ -21,7 +21,6 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.node.CurrentActivation;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.command.ChildOperations;
@@ -199,7 +198,7 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public Optional<ChildActivation> currentActivation() {
-    return slot.current().flatMap(CurrentActivation::on);
+    return slot.current().flatMap(Node::currentActivation);
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.node.NodePartition;
+import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.registry.ChildEntry;
@@ -229,7 +230,8 @@ class ArchivedChildrenTest {
 
     assertUnavailable(a, NAMES, "SUPV04610");
     assertThat(a.problems().affectedByKind()).containsKey("store-lost-rows");
-    assertThat(a.slot.current().orElseThrow().acceptLostRows()).isTrue();
+    NodeWiring parts = a.slot.current().orElseThrow().parts();
+    assertThat(parts.configuration.cluster().store().orElseThrow().acceptLoss()).isTrue();
     await().atMost(SOON).until(() -> !a.problems().affectedByKind().containsKey("store-lost-rows"));
     countTo(1, a);
   }

@@ -234,7 +234,7 @@ class BackupTest {
   }
 
   private static BackupContext context(ClusterSupervisor node) {
-    return MaintenanceWiring.backups(node.slot.current().orElseThrow());
+    return MaintenanceWiring.backups(node.slot.current().orElseThrow().parts());
   }
 
   @Test

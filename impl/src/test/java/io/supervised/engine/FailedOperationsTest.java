@@ -22,7 +22,6 @@ import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFaults;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -139,7 +138,7 @@ class FailedOperationsTest {
       return true;
     });
     assertThat(a.responsibleFor(here)).map(Responsibility::authoritative).contains(true);
-    NodeFaults.closeSockets(other());
+    other().faults().closeSockets();
     assertThatThrownBy(() -> a.startChild(desk(there)))
         .isInstanceOf(OutcomeUnknownException.class)
         .hasMessageContaining("SUPV00031");

@@ -23,7 +23,6 @@ import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFaults;
 import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -90,7 +89,7 @@ class IsolatedNodeStateTest {
         Set.copyOf(supervisor(0).children().stream().map(ChildInfo::name).toList());
     lamps.forEach(lamp -> supervisor(0).child(Lamp.class, lamp).run(Lamp::use));
     for (int number : new int[] {1, 2}) {
-      NodeFaults.crash(requireNonNull(nodes.remove(number)));
+      requireNonNull(nodes.remove(number)).crash();
     }
     startTogether(1, 2);
     await()
@@ -171,7 +170,7 @@ class IsolatedNodeStateTest {
   }
 
   private void cut(int number) {
-    Optional.ofNullable(nodes.get(number)).ifPresent(NodeFaults::closeSockets);
+    Optional.ofNullable(nodes.get(number)).ifPresent(node -> node.faults().closeSockets());
   }
 
   private final class LampInstance implements InstanceFactory.Instance {

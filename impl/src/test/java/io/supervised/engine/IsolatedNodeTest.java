@@ -20,7 +20,6 @@ import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFaults;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -70,7 +69,7 @@ class IsolatedNodeTest {
       throws Exception {
     startCluster();
     Site isolated = sites.remove(0);
-    NodeFaults.closeSockets(isolated.node());
+    isolated.node().faults().closeSockets();
     await().atMost(AFTER_LEASE_EXPIRY).untilAsserted(() -> {
       assertThat(isolated.supervisor().hasQuorum()).isFalse();
       assertThat(isolated.supervisor().localChildren()).isEmpty();

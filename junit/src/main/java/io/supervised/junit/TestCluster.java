@@ -3,7 +3,7 @@ package io.supervised.junit;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.node.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.node.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.lang.annotation.Annotation;

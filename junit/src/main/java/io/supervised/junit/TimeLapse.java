@@ -2,9 +2,9 @@ package io.supervised.junit;
 
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.call.broadcast.EventTraffic;
-import io.supervised.engine.node.NodeDeliveryProbe;
-import io.supervised.engine.node.NodeDeliveryProbe.Progress;
-import io.supervised.engine.node.NodeTimerProbe;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeDeliveryProbe.Progress;
+import io.supervised.engine.node.probe.NodeTimerProbe;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -117,6 +117,6 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
   }
 
   private Stream<NodeTimerProbe> timers() {
-    return probes.get().map(probe -> new NodeTimerProbe(probe.node()));
+    return probes.get().map(NodeDeliveryProbe::timers);
   }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers read requests with records whose components are the JSON members. Thread-safe. */
-final class AdminReports {
+public final class AdminReports {
 
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1_000;
@@ -187,7 +187,7 @@ final class AdminReports {
         .toList();
   }
 
-  static int limit(Map<String, String> query) {
+  public static int limit(Map<String, String> query) {
     return number(query, "limit", DEFAULT_LIMIT, MAX_LIMIT);
   }
 

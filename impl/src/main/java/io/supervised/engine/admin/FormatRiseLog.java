@@ -2,10 +2,14 @@ package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.format.FormatGate;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Logs when the format level of the cluster rises, because older releases cannot join from then on. Thread-safe. */
 public final class FormatRiseLog {
+
+  /** The period of {@link #check}. */
+  public static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final FormatGate gate;
   private final AtomicInteger known = new AtomicInteger(Integer.MAX_VALUE);

@@ -5,7 +5,6 @@ import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.node.Node;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.table.RowLoss;
 import java.util.ArrayList;
@@ -17,10 +16,14 @@ import java.util.function.Supplier;
 /**
  * The route that gives up lost state, or only says what that would mean.
  *
+ * @param acceptLoss makes the lost segments available, and returns them
  * @param segments the value of {@code supervised.segments}
  */
 public record LossRoute(
-    Node node, Optional<Store> store, Supplier<Set<Integer>> lostSegments, int segments)
+    Optional<Store> store,
+    Supplier<Set<Integer>> lostSegments,
+    Supplier<Set<Integer>> acceptLoss,
+    int segments)
     implements HttpRoute {
 
   private record Consequence(String message) {}
@@ -36,8 +39,8 @@ public record LossRoute(
   public Response handle(Request request) {
     boolean dryRun = request.isSet("dry-run");
     Optional<RowLoss> loss = store.flatMap(Store::loss);
-    boolean rows = dryRun ? loss.isPresent() : node.acceptLostRows();
-    int lost = (dryRun ? lostSegments.get() : node.acceptLoss()).size();
+    boolean rows = dryRun ? loss.isPresent() : store.map(Store::acceptLoss).orElse(false);
+    int lost = (dryRun ? lostSegments : acceptLoss).get().size();
     List<String> consequences = new ArrayList<>();
     if (rows) {
       consequences.add(AdminLog.LOG.rowsGivenUp());

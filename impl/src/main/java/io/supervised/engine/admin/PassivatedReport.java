@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Lists passivated children without activating them. They run on no node, so they have only a name and a bean. */
-record PassivatedReport(Supervisor supervisor, PassivatedChildren passivated) {
+public record PassivatedReport(Supervisor supervisor, PassivatedChildren passivated) {
 
-  static final String STATE = "PASSIVATED";
+  public static final String STATE = "PASSIVATED";
 
   /** Returns a page, or the first matches if there is a filter, as for other children. */
   Page children(Map<String, String> query, int limit) {

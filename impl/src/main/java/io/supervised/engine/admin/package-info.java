@@ -5,7 +5,8 @@
  * <p>{@code AdminEndpoint} opens the server. {@code AdminRoutes} and the other {@code *Routes} classes list the routes, whose answers are
  * records with the JSON members as components. {@code EventRecorder} keeps the cluster's events in {@code RecentEvents}. The subpackages
  * hold the server, access control and rendering ({@code http}), the requests to other nodes and their execution there ({@code operator}),
- * backup and restore ({@code backup}), and the command line ({@code cli}), which {@code AdminCommand} runs as a client in its own process.
+ * the routes of entities ({@code entity}), backup and restore ({@code backup}), and the command line ({@code cli}), which {@code
+ * AdminCommand} runs as a client in its own process.
  *
  * <p>The code runs on these threads:
  *

@@ -1,148 +1,83 @@
 package io.supervised.engine.node;
 
-import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.core.message.Effect.AwaitIdle;
-import io.supervised.engine.core.message.Input.SegmentClosed;
-import io.supervised.engine.core.message.Input.SegmentIdle;
-import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
-import io.supervised.engine.node.event.SupervisorEvent.ChildGivenUp;
-import io.supervised.engine.node.event.SupervisorEvent.ChildMoved;
-import io.supervised.engine.node.event.SupervisorEvent.ChildMoved.Reason;
+import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
 import io.supervised.engine.node.event.SupervisorEvent.ChildStopped;
-import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.handoff.OpeningSegments;
 import io.supervised.event.ChildEvent;
-import io.supervised.event.CrashEvent;
-import io.supervised.event.GivenUpEvent;
-import io.supervised.event.MoveEvent;
 import java.time.Instant;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Forwards the lifecycle events of children and segments to the segments, the core, the listener and waiting calls. */
-final class ChildReporter implements ActivationListener, SegmentEvents {
-
-  private final NodeWiring node;
-  private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
-
-  /** Accesses the parts of the node only when an event is reported. */
-  ChildReporter(NodeWiring node) {
-    this.node = node;
-  }
-
-  @Override
-  public void stateDiscarded(String key, ChildEntry state) {
-    node.discarded.report(Map.of(key, EntryCodec.of(state)));
-  }
+/**
+ * Forwards the lifecycle events of children to their segments, the listener and waiting calls. The host, the segments and the calls are created
+ * after it, and are accessed only when an event is reported.
+ *
+ * @param forget removes a child from its host
+ * @param callable notifies the calls that wait for a child
+ * @param startFailed does so on the thread of the calls
+ */
+record ChildReporter(
+    SupervisorListener listener,
+    EventDispatcher events,
+    OpeningSegments opening,
+    Supplier<ActivationListener> segments,
+    Consumer<LiveChild> forget,
+    Consumer<String> callable,
+    Consumer<String> startFailed)
+    implements ActivationListener {
 
   @Override
   public void starting(LiveChild child) {
-    node.opening.starting(child);
+    opening.starting(child);
   }
 
   @Override
   public void started(LiveChild child) {
-    node.opening.startFinished(child);
-    node.segments.reports().started(child);
-    if (node.plan.listener().watchesActivations()) {
-      node.events.postChildEvent(new ChildStarted(event(child)));
+    opening.startFinished(child);
+    segments.get().started(child);
+    if (listener.watchesActivations()) {
+      events.postChildEvent(new ChildStarted(event(child)));
     }
   }
 
   @Override
   public void callable(LiveChild child) {
-    node.calls.onStartOutcome(child.plan().name());
+    callable.accept(child.plan().name());
   }
 
   @Override
   public CompletionStage<Boolean> tick(LiveChild child, String method, Instant time) {
-    return node.segments.reports().tick(child, method, time);
+    return segments.get().tick(child, method, time);
   }
 
   @Override
   public CompletionStage<Boolean> terminate(LiveChild child) {
-    return node.segments.reports().terminate(child);
+    return segments.get().terminate(child);
   }
 
   @Override
   public CompletionStage<OptionalLong> use(LiveChild child) {
-    return node.segments.reports().use(child);
+    return segments.get().use(child);
   }
 
   @Override
   public void ended(LiveChild child, ActivationOutcome ending) {
-    node.host.forget(child);
-    node.opening.startFinished(child);
-    if (ending.activeMillis() >= 0 && node.plan.listener().watchesActivations()) {
-      node.events.postChildEvent(new ChildStopped(event(child)));
+    forget.accept(child);
+    opening.startFinished(child);
+    if (ending.activeMillis() >= 0 && listener.watchesActivations()) {
+      events.postChildEvent(new ChildStopped(event(child)));
     }
-    node.segments.reports().ended(child, ending);
+    segments.get().ended(child, ending);
     if (ending.activeMillis() < 0) {
-      notifyWaitingCalls(child.plan().name());
+      startFailed.accept(child.plan().name());
     }
-  }
-
-  @Override
-  public void crashed(CrashEvent event) {
-    node.events.postChildEvent(new ChildCrashed(event));
-  }
-
-  @Override
-  public void givenUp(GivenUpEvent event) {
-    node.events.postChildEvent(new ChildGivenUp(event));
-    notifyWaitingCalls(event.child().name());
-  }
-
-  private void notifyWaitingCalls(String child) {
-    node.callTimer.after(0, () -> node.calls.onStartOutcome(child));
-  }
-
-  @Override
-  public void moved(MoveEvent event, Instant startedAt, boolean requested) {
-    Reason reason = requested ? Reason.REQUEST : node.handoffReasons.of(event.from());
-    node.events.postChildEvent(new ChildMoved(event, reason, startedAt));
-  }
-
-  @Override
-  public void opened(int segment, Token token) {
-    openSince.put(segment, node.clock.get().mono());
-    node.opening.opened(segment, token);
-    node.calls.watches().onOpened(child -> node.names.segmentOf(child) == segment);
-  }
-
-  @Override
-  public void written(String child) {
-    node.calls.watches().onWritten(child);
-  }
-
-  @Override
-  public void closed(int segment, Token token) {
-    node.opening.closed(segment);
-    Long since = openSince.remove(segment);
-    long openMillis = since == null ? 0 : node.clock.get().mono() - since;
-    node.loop.post(new SegmentClosed(segment, token, openMillis));
-  }
-
-  @Override
-  public void childrenStarting(int segment, int children, boolean again) {
-    node.handoffs.arrived(segment, children, again);
-  }
-
-  @Override
-  public void childrenStopping(int segment, int children) {
-    node.handoffs.departing(segment, children);
-  }
-
-  @Override
-  public void idle(AwaitIdle request) {
-    node.loop.post(new SegmentIdle(request));
   }
 
   private static ChildEvent event(LiveChild child) {

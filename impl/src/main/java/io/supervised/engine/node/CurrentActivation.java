@@ -11,33 +11,21 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Gives libraries access to the activation whose code runs on the calling thread. */
-public final class CurrentActivation implements ChildActivation {
-
-  private final LiveChild child;
-  private final RegistryLookup lookup;
-
-  private CurrentActivation(LiveChild child, NodeWiring parts) {
-    this.child = child;
-    this.lookup = parts.lookup;
-  }
-
-  public static Optional<ChildActivation> on(Node node) {
-    return node.parts.currentChild.get().map(child -> new CurrentActivation(child, node.parts));
-  }
+record CurrentActivation(LiveChild live, RegistryLookup lookup) implements ChildActivation {
 
   @Override
   public String child() {
-    return child.plan().name();
+    return live.plan().name();
   }
 
   @Override
   public boolean addResource(Runnable release) {
-    return child.resources().add(requireNonNull(release, "release"));
+    return live.resources().add(requireNonNull(release, "release"));
   }
 
   @Override
   public void removeResource(Runnable release) {
-    child.resources().remove(release);
+    live.resources().remove(release);
   }
 
   /** A termination leaves an empty state behind, which is purged only after the segment has written a horizon. */

@@ -8,19 +8,33 @@ import io.supervised.engine.core.member.Placement;
 import io.supervised.engine.core.replica.RejoinRule;
 import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.segment.hosting.SegmentMaintenance;
+import io.supervised.engine.segment.placement.PlacementFeed;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Passes the changes of the data grid to the components of a node, and tells the data grid which returning nodes need no merge. Thread-safe. */
 final class GridObserver implements ClusterEvents {
 
-  private final NodeWiring parts;
+  private final Supplier<State> stateNow;
+  private final ChildRegistry registry;
+  private final PlacementFeed placement;
+  private final SegmentMaintenance segments;
   private final RejoinRule rejoins = new RejoinRule();
   private volatile Optional<Problem> merging = Optional.empty();
 
-  GridObserver(NodeWiring parts) {
-    this.parts = parts;
+  GridObserver(
+      Supplier<State> stateNow,
+      ChildRegistry registry,
+      PlacementFeed placement,
+      SegmentMaintenance segments) {
+    this.stateNow = stateNow;
+    this.registry = registry;
+    this.placement = placement;
+    this.segments = segments;
   }
 
   void onState(State state) {
@@ -33,15 +47,15 @@ final class GridObserver implements ClusterEvents {
         ? merging.or(() ->
             Optional.of(new Problem("grid-merging", ClusterLog.LOG.merging(), 1, Instant.now())))
         : Optional.empty();
-    parts.placement.gridChanged(hash, grid);
-    parts.segments.maintenance().gridChanged(grid);
+    placement.gridChanged(hash, grid);
+    segments.gridChanged(grid);
   }
 
   /** A returning node may have the last replica of a lost segment. */
   @Override
   public Verdict verdict() {
-    Verdict verdict = rejoins.verdict(parts.loop.stateNow());
-    return parts.registry.guard().lost().isEmpty()
+    Verdict verdict = rejoins.verdict(stateNow.get());
+    return registry.guard().lost().isEmpty()
         ? verdict
         : new Verdict(verdict.isCurrent(), Set.of(), verdict.acquainted(), verdict.outlived());
   }

@@ -11,7 +11,9 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
+import io.supervised.engine.node.health.StoreKindCheck;
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.options.Configuration;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +45,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
 
   void proveDatabasesToMembers(DatabaseProof proof) {
     try {
-      List<Member> others = otherMembers(loop.state());
+      List<Member> others = loop.otherMembers();
       proof.afterJoin(configuration.cluster().startTimeout(), others);
       if (!StoreKindCheck.usesDatabase(loop.state().self())) {
         proof.requireNoSoleCopy(
@@ -52,12 +54,6 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     } catch (InterruptedException stop) {
       throw interrupted();
     }
-  }
-
-  static List<Member> otherMembers(State state) {
-    return state.members().stream()
-        .filter(member -> !member.id().equals(state.self().id()))
-        .toList();
   }
 
   /** Waits until the members have admitted this node, or it has bootstrapped a cluster. */
@@ -93,7 +89,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
 
   /** A node learns the members' levels from its first epoch. Members below the baseline may misread its frames and states. */
   private void checkFormatLevel() {
-    List<String> outdated = otherMembers(loop.state()).stream()
+    List<String> outdated = loop.otherMembers().stream()
         .filter(member -> FormatLevels.of(member) < FormatGate.BASELINE)
         .map(Member::name)
         .toList();

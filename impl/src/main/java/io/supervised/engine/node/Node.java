@@ -15,25 +15,33 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Input.Rebalance;
 import io.supervised.engine.core.message.Input.Tick;
 import io.supervised.engine.core.state.SegmentRoutes;
-import io.supervised.engine.node.Lifecycle.Stage;
+import io.supervised.engine.node.handoff.NodeDrain;
+import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.loop.EventLoop;
+import io.supervised.engine.node.loop.NodeClock;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeFaults;
+import io.supervised.engine.node.query.EntityReader;
+import io.supervised.engine.node.query.QueryRunner;
+import io.supervised.engine.node.schedule.Lifecycle.Stage;
+import io.supervised.engine.node.schedule.TaskTimer;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.ReplicaManager;
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.PlacementExplainer;
 import io.supervised.engine.segment.directory.RebalancePlanner;
+import io.supervised.spi.ChildActivation;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +58,7 @@ public final class Node {
 
   final NodeWiring parts;
 
-  private final NodeMonitor monitor;
-  private final GridObserver grid;
+  private final QueryRunner queries;
   private final StartProgress progress;
   private final ShutdownConsole console = new ShutdownConsole();
 
@@ -66,10 +73,8 @@ public final class Node {
 
   private Node(NodeWiring parts, StartProgress progress) {
     this.progress = progress;
-    this.monitor = new NodeMonitor(parts);
     this.parts = parts;
-    this.grid = new GridObserver(parts);
-    parts.lifecycle.reportsOne(grid::problem);
+    this.queries = new QueryRunner(parts.configuration, parts.segments, parts.registrars);
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);
@@ -85,7 +90,7 @@ public final class Node {
     Connections connections = null;
     try {
       connections = Connections.open(plan, loop, clock);
-      return new Node(new NodeWiring(plan, connections, loop, clock), progress);
+      return new Node(new NodeWiring(plan, connections, loop, clock, progress), progress);
     } catch (RuntimeException | Error failed) {
       progress.close();
       if (connections != null) {
@@ -138,7 +143,33 @@ public final class Node {
   }
 
   public NodeMonitor monitor() {
-    return monitor;
+    return parts.monitor;
+  }
+
+  public QueryRunner queries() {
+    return queries;
+  }
+
+  /** Returns a reader of one entity type, with the given deadline or else the configured one. */
+  public EntityReader entities(String type, Optional<Duration> deadline) {
+    return new EntityReader(
+        parts.loop,
+        parts.registry,
+        type,
+        deadline.orElse(parts.configuration.calls().deadline()));
+  }
+
+  /** Returns the activation whose code runs on this thread. */
+  public Optional<ChildActivation> currentActivation() {
+    return parts.currentChild.get().map(child -> new CurrentActivation(child, parts.lookup));
+  }
+
+  public NodeDeliveryProbe probe() {
+    return parts.probe;
+  }
+
+  public NodeFaults faults() {
+    return parts.faults;
   }
 
   /** Starts rebalancing immediately, also to nodes that have just joined, and returns the planned moves. */
@@ -146,11 +177,6 @@ public final class Node {
     List<PlannedMove> plan = parts.planner.plan();
     parts.loop.post(new Rebalance());
     return plan;
-  }
-
-  /** Accepts that the store's database has lost rows, and returns whether it had. */
-  public boolean acceptLostRows() {
-    return parts.configuration.cluster().store().map(Store::acceptLoss).orElse(false);
   }
 
   /** Makes the segments that have no current replica available, and returns them. */
@@ -187,30 +213,25 @@ public final class Node {
         new JoinSequence(parts.name, parts.configuration, parts.loop, parts.connections.cluster());
     progress.begin("checking that the nodes share their databases");
     joining.proveDatabases(parts.connections.proof());
-    RegistryStartup data = new RegistryStartup(parts, grid, progress);
-    data.restore();
-    CompletableFuture<Void> joined = new CompletableFuture<>();
-    parts.loop.start(
-        new EffectPerformer(parts, monitor, joined),
-        this::onState,
-        "supervised-" + parts.name + "-loop");
+    parts.registryStartup.restore();
+    parts.loop.start(parts.effects, this::onState, "supervised-" + parts.name + "-loop");
     leaseTimer.withFixedDelay(
         parts.configuration.ownership().lease().dividedBy(TICKS_PER_LEASE), this::tick);
     parts.connections.network().open();
     parts.tieBreaker.startChecks();
     progress.begin("waiting to become a member");
-    joining.await(joined);
+    joining.await(parts.effects.joined());
     progress.begin("checking that the members share its databases and its data grid");
     joining.proveDatabasesToMembers(parts.connections.proof());
     joining.awaitMembersInGrid();
     try {
-      data.open();
+      parts.registryStartup.open();
       progress.begin("waiting for the routing table");
       awaitPlacement();
       progress.close();
       started = true;
       parts.lifecycle.start();
-      parts.watch.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
+      parts.clusterEvents.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
     } catch (StartupException explained) {
       throw explained;
     } catch (RuntimeException failed) {
@@ -220,9 +241,7 @@ public final class Node {
   }
 
   private void onState(State state) {
-    grid.onState(state);
-    parts.knownNodes.update(state);
-    parts.routeHistory.update(state);
+    parts.observers.forEach(observer -> observer.accept(state));
     boolean promoted = state.leads() && !leading;
     leading = state.leads();
     if (promoted) {
@@ -268,7 +287,8 @@ public final class Node {
   }
 
   private void tick() {
-    monitor
+    parts
+        .monitor
         .pauses
         .tick()
         .ifPresent(pause -> parts.historySync.ifPresent(historySync -> historySync.paused(pause)));
@@ -288,7 +308,7 @@ public final class Node {
     parts.broadcaster.flush(); // the members acknowledge the end of the calls after these events
     leaving.endCalls();
     leaving.depart();
-    close();
+    parts.lifecycle.stop();
     console.restore(); // the hook may have run in the meantime
     EngineLog.LOG.left(self, parts.configuration.cluster().name());
   }
@@ -300,15 +320,18 @@ public final class Node {
       leaving.stopChildren();
       leaving.depart();
     }
-    close();
+    parts.lifecycle.stop();
   }
 
-  LeaveSequence leaveSequence() {
+  /** Ends the node like a killed process, for a test, and then stops its children. */
+  public void crash() {
+    parts.faults.appearDead();
+    leaveSequence().stopChildren();
+    parts.lifecycle.stop();
+  }
+
+  private LeaveSequence leaveSequence() {
     return new LeaveSequence(
         parts.name, parts.configuration, parts.loop, parts.host, parts.calls, parts.drain);
-  }
-
-  void close() {
-    parts.lifecycle.stop();
   }
 }

@@ -17,17 +17,41 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.StuckCallLimits;
+import io.supervised.engine.cluster.Cluster;
+import io.supervised.engine.cluster.arbiter.NodeRegistration;
+import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References.Reference;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.message.Input.SegmentOpened;
-import io.supervised.engine.node.Lifecycle.Stage;
-import io.supervised.engine.node.event.ClusterWatch;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect.MembersChanged;
+import io.supervised.engine.node.event.ClusterChildEvents;
 import io.supervised.engine.node.event.EventDispatcher;
+import io.supervised.engine.node.event.EventHistorySync;
+import io.supervised.engine.node.handoff.HandoffLog;
+import io.supervised.engine.node.handoff.HandoffReasons;
+import io.supervised.engine.node.handoff.NodeDrain;
+import io.supervised.engine.node.handoff.OpeningSegments;
+import io.supervised.engine.node.health.NodeMonitor;
+import io.supervised.engine.node.health.NodeSurvey;
+import io.supervised.engine.node.health.StrandedMessages;
+import io.supervised.engine.node.loop.EpochFormatGate;
+import io.supervised.engine.node.loop.EventLoop;
+import io.supervised.engine.node.loop.LeaseGate;
+import io.supervised.engine.node.loop.NodeClock;
+import io.supervised.engine.node.loop.TieBreakerClient;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.node.probe.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeFaults;
+import io.supervised.engine.node.probe.NodeTimerProbe;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
+import io.supervised.engine.node.schedule.Lifecycle;
+import io.supervised.engine.node.schedule.Lifecycle.Stage;
+import io.supervised.engine.node.schedule.TaskTimer;
+import io.supervised.engine.node.watch.VersionReader;
 import io.supervised.engine.registry.Archiver;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryLookup;
@@ -69,7 +93,6 @@ import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.engine.segment.placement.UnclaimedStates;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -78,29 +101,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * Creates the components of a node, connects them, and registers their tasks, problems and shutdown with the {@link Lifecycle}. None may be
- * used before all exist. The public ones are those that the root package gives to the admin area.
+ * used before all exist. Each component receives those that it uses. The fields are what {@link Node} drives, and the public ones are those
+ * that the root package gives to the admin area.
  */
 public final class NodeWiring {
 
-  private static final Duration BEAN_CHECK_INTERVAL = Duration.ofMillis(200);
-  private static final Duration CHILD_GROUP_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration EVICTION_INTERVAL = Duration.ofMillis(500);
-
-  private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
-  private static final Duration OBSERVER_CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
 
-  public final NodePlan plan;
   public final Configuration configuration;
   public final Lifecycle lifecycle;
-  public final Broadcaster broadcaster;
   public final EventLoop loop;
   public final FormatGate formats;
   public final Codec stateCodec;
@@ -116,41 +132,42 @@ public final class NodeWiring {
   public final RegistrarClient registrars;
   public final NodeSurvey survey;
 
+  final NodePlan plan;
   final String name;
+  final Broadcaster broadcaster;
   final Connections connections;
-  final NodeClock clock;
-  final LeaseGate gate;
   final TieBreakerClient tieBreaker;
-  final EventDispatcher events;
-  final ClusterWatch watch;
-  final DiscardedStateDetector discarded;
-  final PartitionSnapshot partitionSnapshot;
+  final ClusterChildEvents clusterEvents;
   final CurrentChild currentChild = new CurrentChild();
-  final KnownNodes knownNodes = new KnownNodes();
   final NodeNameValidator membership;
-  final OpeningSegments opening;
-  final RouteHistory routeHistory;
-  final HandoffReasons handoffReasons;
-  final HandoffLog handoffs;
   final PlacementFeed placement;
   final PlacementExplainer explainer;
   final RebalancePlanner planner;
   final NodeDrain drain;
   final OperationContext operations;
-  final OnDemandChildren onDemand;
-  final DueWakeup wakeup;
   final Optional<EventHistorySync> historySync;
+  final NodeMonitor monitor;
+  final EffectPerformer effects;
+  final RegistryStartup registryStartup;
+  final NodeDeliveryProbe probe;
+  final NodeFaults faults;
 
-  /** Runs the retries and sweeps of calls, which need an order and may block on the network, so neither other scheduler fits. */
-  final TaskTimer callTimer;
+  /** Receive each state of the protocol, on the event loop. */
+  final List<Consumer<State>> observers;
+
+  private final OnDemandChildren onDemand;
 
   private volatile UnaryOperator<Callee> services = UnaryOperator.identity();
 
-  NodeWiring(NodePlan plan, Connections connections, EventLoop loop, NodeClock clock) {
+  NodeWiring(
+      NodePlan plan,
+      Connections connections,
+      EventLoop loop,
+      NodeClock clock,
+      StartProgress progress) {
     this.plan = plan;
     this.configuration = plan.configuration();
     this.connections = connections;
-    this.clock = clock;
     this.name = connections.self().name();
     this.loop = loop;
     String prefix = "supervised-" + name + "-";
@@ -161,7 +178,7 @@ public final class NodeWiring {
 
     // the protocol
     this.formats = new EpochFormatGate(loop::state);
-    this.gate = new LeaseGate(clock);
+    LeaseGate gate = new LeaseGate(clock);
     this.tieBreaker = new TieBreakerClient(
         configuration.ownership().tieBreaker(),
         loop::post,
@@ -183,15 +200,19 @@ public final class NodeWiring {
         plan.loader(),
         timer.executor());
     lifecycle.onStop(Stage.THREADS, threads::close);
-    ChildReporter reporter = new ChildReporter(this);
-    this.host = childHost(reporter);
+    EventDispatcher events =
+        new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
+    OpeningSegments opening = new OpeningSegments(loop, clock);
+    // The retries and sweeps of calls need an order and may block on the network, so neither other
+    // scheduler fits.
+    TaskTimer callTimer = new TaskTimer(prefix + "calls");
+    Consumer<String> startFailed = child -> callTimer.after(0, () -> onStartOutcome(child));
+    this.host = childHost(gate, childReporter(events, opening, startFailed));
 
     // events
-    this.events =
-        new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
     events.hold(); // a rejoin after late data would otherwise report the members twice
-    this.watch = new ClusterWatch(events);
-    lifecycle.every(OBSERVER_CHECK_INTERVAL, events::checkBlocked);
+    this.clusterEvents = new ClusterChildEvents(events);
+    lifecycle.every(EventDispatcher.CHECK_INTERVAL, events::checkBlocked);
     lifecycle.onStop(Stage.THREADS, events::close);
 
     // the registry
@@ -200,13 +221,13 @@ public final class NodeWiring {
     this.registry = new ChildRegistry(prefix + "registry");
     this.lookup = new RegistryLookup(registry, names::homeOf);
     Scheduler callbacks = timer.on(threads.callbacks());
-    this.discarded = new DiscardedStateDetector(
+    DiscardedStateDetector discarded = new DiscardedStateDetector(
         DiscardedStateDetector.Grid.of(registry),
         BeanNames.index(plan.beans()),
         stateCodec,
         events,
         callbacks);
-    this.partitionSnapshot = new PartitionSnapshot(
+    PartitionSnapshot partitionSnapshot = new PartitionSnapshot(
         registry.listings()::states,
         !configuration.cluster().distributed(),
         discarded::watch,
@@ -217,6 +238,20 @@ public final class NodeWiring {
     this.specifications = new ChildSpecConverter(plan.beans(), plan.codec(formats));
     ChildGroups groups = new ChildGroups(plan.beans());
     Map<Integer, List<DeclaredChild>> declared = names.declaredOn(name);
+    RouteHistory routeHistory =
+        new RouteHistory(PlacementGroups.segments(segmentCount), Instant::now);
+    HandoffReasons handoffReasons = new HandoffReasons(loop::state, routeHistory);
+    HandoffLog handoffs = new HandoffLog(name, handoffReasons, timer);
+    SegmentReporter reporter = new SegmentReporter(
+        loop,
+        events,
+        opening,
+        handoffs,
+        handoffReasons,
+        discarded,
+        names,
+        this::watches,
+        startFailed);
     this.segments = new SegmentHost(
         segmentPlan(groups, declared),
         loop::stateNow,
@@ -228,15 +263,11 @@ public final class NodeWiring {
         this::submitCommand);
     this.directory =
         new Directory(loop::state, names, segmentCount, host, registry, specifications, groups);
+    KnownNodes knownNodes = new KnownNodes();
     this.membership = new NodeNameValidator(loop::state, names, knownNodes);
-    this.opening =
-        new OpeningSegments((segment, token) -> loop.post(new SegmentOpened(segment, token)));
     registerSegments();
 
     // placement
-    this.routeHistory = new RouteHistory(PlacementGroups.segments(segmentCount), Instant::now);
-    this.handoffReasons = new HandoffReasons(loop::state, routeHistory);
-    this.handoffs = new HandoffLog(name, handoffReasons, timer);
     this.placement = new PlacementFeed(segmentCount, configuration.placement(), loop::post);
     this.explainer = new PlacementExplainer(
         loop::state, names, directory, routeHistory, configuration.placement());
@@ -247,10 +278,12 @@ public final class NodeWiring {
 
     // calls, which read the protocol's state as soon as their channel is open
     loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
-    this.callTimer = new TaskTimer(prefix + "calls");
     TaskTimer watchThread = new TaskTimer(prefix + "watch");
-    VersionReader versions = new VersionReader(this, watchThread);
-    this.calls = connections.cluster().openFrames("", channel -> exchange(channel, versions));
+    RoutingTable routes = routingTable(gate, knownNodes);
+    VersionReader versions = new VersionReader(host, segments, names, watchThread);
+    this.calls = connections
+        .cluster()
+        .openFrames("", channel -> exchange(channel, routes, versions, callTimer));
     callTimer.every(Watches.INTERVAL, calls.watches()::check);
     this.historySync = configuration.admin().isEnabled()
         ? Optional.of(
@@ -296,12 +329,62 @@ public final class NodeWiring {
         localName,
         threads.internalCallbacks(),
         calls::onStartOutcome);
-    this.wakeup = passivation(memoryGuard());
-    host.deliveries().lookUpIn(new ReceiverDirectory(this, localName));
+    DueWakeup wakeup = passivation(memoryGuard());
+    host.deliveries().lookUpIn(new ReceiverDirectory(names.beans(), directory, lookup, localName));
     host.deliveries().deliverEventsTo(plan.subscriptions().durable());
-    StrandedMessages stranded = new StrandedMessages(this);
+    StrandedMessages stranded =
+        new StrandedMessages(loop::state, names, registry, threads.internalCallbacks());
     host.deliveries().includeStranded(stranded::problem);
     lifecycle.everyBlocking(StrandedMessages.INTERVAL, stranded::check);
+
+    // health
+    this.monitor = monitor();
+    GridObserver grid =
+        new GridObserver(loop::stateNow, registry, placement, segments.maintenance());
+    lifecycle.reportsOne(grid::problem);
+
+    // what drives the node from its join on
+    this.observers = List.of(grid::onState, knownNodes::update, routeHistory::update);
+    MembershipEffects members = new MembershipEffects(
+        loop,
+        connections,
+        segments,
+        events,
+        monitor.membership,
+        monitor.diagnosis,
+        partitionSnapshot,
+        change -> membersChanged(change, callTimer));
+    this.effects =
+        new EffectPerformer(loop, connections, gate, tieBreaker, timer, segments, events, members);
+    Cluster cluster = connections.cluster();
+    this.registryStartup = new RegistryStartup(
+        configuration,
+        connections,
+        loop,
+        lifecycle,
+        registry,
+        segments,
+        progress,
+        new StoreStartup(plan, cluster, loop, progress, stateCodec, discarded),
+        () -> cluster.startData(
+            grid, () -> ProtocolSetup.withoutObservers(loop.state()), timer, threads.senders()),
+        events::release);
+
+    // tests
+    this.probe = new NodeDeliveryProbe(
+        host.deliveries(),
+        broadcaster,
+        registry,
+        new NodeTimerProbe(host, registry, onDemand, wakeup, calls));
+    this.faults = new NodeFaults(
+        connections.network(),
+        cluster,
+        clock,
+        gate,
+        events,
+        host,
+        segments.maintenance(),
+        registry);
   }
 
   /** Lets a higher area answer further calls under the names of the registrars. To be called before the join. */
@@ -309,7 +392,54 @@ public final class NodeWiring {
     services = wrapper;
   }
 
-  private ChildHost childHost(ChildReporter reporter) {
+  private ChildReporter childReporter(
+      EventDispatcher events, OpeningSegments opening, Consumer<String> startFailed) {
+    return new ChildReporter(
+        plan.listener(),
+        events,
+        opening,
+        () -> segments.reports(),
+        child -> host.forget(child),
+        this::onStartOutcome,
+        startFailed);
+  }
+
+  private void onStartOutcome(String child) {
+    calls.onStartOutcome(child);
+  }
+
+  private Watches watches() {
+    return calls.watches();
+  }
+
+  private void membersChanged(MembersChanged change, Scheduler callTimer) {
+    Set<NodeId> incarnations =
+        change.removed().stream().map(Member::id).collect(Collectors.toSet());
+    callTimer.after(0, () -> calls.onNodesRemoved(incarnations));
+    change.removed().forEach(member -> clusterEvents.gone(member.asNode()));
+    boolean haveDisks = configuration.cluster().store().isPresent();
+    segments.maintenance().membersChanged(haveDisks && !change.added().isEmpty());
+  }
+
+  private NodeMonitor monitor() {
+    historySync.ifPresent(sync -> host.problems().onRunFailure(sync::runFailed));
+    NodeMonitor health = new NodeMonitor(
+        configuration,
+        lifecycle,
+        loop,
+        survey,
+        host,
+        calls.router().counts(),
+        () -> connections.registration().flatMap(NodeRegistration::problem));
+    health.watchDatabases(connections.proof(), ProtocolSetup.databases(configuration));
+    if (connections.network().sockets() instanceof TlsSocketFactory tls
+        && tls.context().expiry().isPresent()) {
+      health.watchCertificate("transport", tls.context());
+    }
+    return health;
+  }
+
+  private ChildHost childHost(LeaseGate gate, ChildReporter reporter) {
     ChildHost children = new ChildHost(
         configuration.calls().outstanding(),
         threads,
@@ -341,9 +471,9 @@ public final class NodeWiring {
   private void registerSegments() {
     SegmentMaintenance maintenance = segments.maintenance();
     lifecycle.onJoin(maintenance::watchGroups);
-    lifecycle.every(CHILD_GROUP_INTERVAL, maintenance::reconcileGroups);
+    lifecycle.every(SegmentMaintenance.GROUP_INTERVAL, maintenance::reconcileGroups);
     if (!configuration.ownership().available()) { // partitions know different names
-      lifecycle.every(COMPACTION_INTERVAL, maintenance::compact);
+      lifecycle.every(SegmentMaintenance.COMPACTION_INTERVAL, maintenance::compact);
     }
     lifecycle.reports(segments::problems);
     lifecycle.onStop(Stage.SEGMENTS, segments::close);
@@ -359,7 +489,7 @@ public final class NodeWiring {
     BeanComparison beans = new BeanComparison(configuration.cluster().name());
     StrayChildMover strays =
         new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
-    lifecycle.everyWhile(strays::beansDiffer, BEAN_CHECK_INTERVAL, () -> {
+    lifecycle.everyWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
       beans.check(loop.state());
       strays.check(
           move -> segments.forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
@@ -412,11 +542,11 @@ public final class NodeWiring {
     lifecycle.every(DueWakeup.INTERVAL, due::check);
 
     if (onDemand.mayEnd()) {
-      lifecycle.everyBlocking(IDLE_CHECK_INTERVAL, onDemand::endUnused);
+      lifecycle.everyBlocking(OnDemandChildren.IDLE_CHECK_INTERVAL, onDemand::endUnused);
     }
     lifecycle.onJoin(() -> {
       if (registry.evicts()) {
-        lifecycle.timer.every(EVICTION_INTERVAL, segments.maintenance()::evict);
+        lifecycle.timer.every(SegmentMaintenance.EVICTION_INTERVAL, segments.maintenance()::evict);
       }
       if (registry.archive().isPresent()) {
         lifecycle.blocking.every(
@@ -485,12 +615,25 @@ public final class NodeWiring {
         (child, wanted) -> onDemand.legacy().identify(child, wanted));
   }
 
-  private CallExchange exchange(FrameChannel channel, VersionReader versions) {
-    RoutingTable routes = new RoutingTable(this, registrar -> services.apply(registrar), versions);
+  private RoutingTable routingTable(LeaseGate gate, KnownNodes knownNodes) {
+    return new RoutingTable(
+        loop,
+        gate,
+        names,
+        knownNodes,
+        connections.network(),
+        registry,
+        segments,
+        () -> onDemand,
+        host.problems());
+  }
+
+  private CallExchange exchange(
+      FrameChannel channel, RoutingTable routes, VersionReader versions, TaskTimer callTimer) {
     return new CallExchange(
         configuration.calls(),
         routes,
-        routes,
+        new LocalCallees(name, host, segments, registrar -> services.apply(registrar), versions),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         host.chains(),
         specifications.codec(),

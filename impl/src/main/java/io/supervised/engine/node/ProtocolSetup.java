@@ -10,12 +10,15 @@ import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.MessageCodec;
 import io.supervised.engine.core.HostListTracker;
+import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.ClusterHosts;
 import io.supervised.engine.core.member.ClusterSettings;
 import io.supervised.engine.core.member.FormatLevels;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.state.MoveLimits;
 import io.supervised.engine.core.state.ProtocolConfig;
 import io.supervised.engine.core.state.Timing;
+import io.supervised.engine.node.health.StoreKindCheck;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.options.RebalanceOptions;
@@ -28,6 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Derives the protocol's settings from the configuration. */
 final class ProtocolSetup {
@@ -147,5 +152,13 @@ final class ProtocolSetup {
         ownership.waitForSilent().toMillis(),
         discovery.isDynamic(),
         outageTolerance(discovery).toMillis());
+  }
+
+  /** The data grid addresses of the members that do not announce {@link #OBSERVER_LABEL}. */
+  static Set<UUID> withoutObservers(State state) {
+    return state.members().stream()
+        .filter(member -> !member.labels().contains(OBSERVER_LABEL))
+        .map(Member::data)
+        .collect(Collectors.toSet());
   }
 }

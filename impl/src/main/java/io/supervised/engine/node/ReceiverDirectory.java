@@ -5,6 +5,8 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.segment.directory.Directory;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -13,25 +15,27 @@ import java.util.function.UnaryOperator;
  *
  * @param localName maps a child's full name to its name within its supervisor
  */
-record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> localName)
+record ReceiverDirectory(
+    List<SupervisedBean> beans,
+    Directory directory,
+    RegistryLookup lookup,
+    UnaryOperator<String> localName)
     implements NodeDeliveries.Directory {
 
   @Override
   public boolean exists(String child) {
-    return parts.directory.exists(child);
+    return directory.exists(child);
   }
 
   @Override
   public boolean isPossible(String child, Class<?> type) {
     String name = localName.apply(child);
-    List<SupervisedBean> beans = parts.names.beans().stream()
-        .filter(bean -> type.isAssignableFrom(bean.type()))
-        .toList();
+    List<SupervisedBean> candidates =
+        beans.stream().filter(bean -> type.isAssignableFrom(bean.type())).toList();
     // Another node may have a bean that this one lacks, and startChild accepts any name.
-    return beans.isEmpty()
-        || beans.stream()
-            .anyMatch(
-                bean -> mayHave(bean, name) && EntityType.permits(parts.names.beans(), bean, name))
+    return candidates.isEmpty()
+        || candidates.stream()
+            .anyMatch(bean -> mayHave(bean, name) && EntityType.permits(beans, bean, name))
         || exists(child);
   }
 
@@ -44,6 +48,6 @@ record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> localName)
 
   @Override
   public Snapshot recordOf(String child) {
-    return parts.lookup.state(child).map(DesiredState.SavedState::state).orElse(Snapshot.NONE);
+    return lookup.state(child).map(DesiredState.SavedState::state).orElse(Snapshot.NONE);
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.schedule.TaskTimer;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -3,10 +3,12 @@
  *
  * <p>{@code Node} is one incarnation. {@code Connections} opens its ports, and {@code NodeWiring} creates its components and registers
  * their periodic tasks, problems and shutdown with the {@code Lifecycle}. {@code Node.join} lists the steps of the start, which {@code
- * JoinSequence} and {@code RegistryStartup} perform; {@code LeaveSequence} performs those of a graceful shutdown. At run time, the {@code
- * EventLoop} passes each input to the core, and {@code EffectPerformer} performs the resulting effects. {@code NodeMonitor} answers probes
- * and gathers problems. The subpackages hold the settings ({@code options}), the delivery of events ({@code event}), and the import of
- * stored entries ({@code recovery}).
+ * JoinSequence}, {@code RegistryStartup} and {@code StoreStartup} perform; {@code LeaveSequence} performs those of a graceful shutdown. At
+ * run time, the {@code EventLoop} passes each input to the core, and {@code EffectPerformer} performs the resulting effects.
+ *
+ * <p>The subpackages hold the settings ({@code options}), the event loop ({@code loop}), periodic tasks ({@code schedule}), health and
+ * problems ({@code health}), handoffs and the drain ({@code handoff}), the delivery of events ({@code event}), the import of stored entries
+ * ({@code recovery}), queries ({@code query}), watches ({@code watch}), and the controls for tests ({@code probe}).
  *
  * <p>The threads are named {@code supervised-<node>-<role>}:
  *

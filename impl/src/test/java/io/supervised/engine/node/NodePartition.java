@@ -12,7 +12,7 @@ public final class NodePartition {
 
   public NodePartition(Node node) {
     parts = node.parts;
-    others = JoinSequence.otherMembers(parts.loop.state());
+    others = parts.loop.otherMembers();
     parts.connections.network().silence(true);
     parts.connections.cluster().isolate();
   }

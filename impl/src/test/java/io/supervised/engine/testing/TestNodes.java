@@ -155,8 +155,8 @@ public final class TestNodes implements AutoCloseable {
     for (int number = 0; number < NAMES_IN_ALL_SEGMENTS; number++) {
       String name = "any-" + number;
       // one name for each segment, because an explanation may query the store
-      if (!DeliveryControl.probe(node)
-          .map(probe -> segments.add(probe.node().directory().segmentOf(name)))
+      if (!DeliveryControl.node(node)
+          .map(running -> segments.add(running.directory().segmentOf(name)))
           .orElse(true)) {
         continue;
       }

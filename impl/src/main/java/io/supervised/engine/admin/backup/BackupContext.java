@@ -2,7 +2,7 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
-import io.supervised.engine.node.NodeSurvey;
+import io.supervised.engine.node.health.NodeSurvey;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;

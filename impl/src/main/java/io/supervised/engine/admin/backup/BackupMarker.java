@@ -7,6 +7,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -14,6 +15,9 @@ import java.time.Instant;
  * can have. Any node writes it. The time is also the version of the entry, so the latest backup wins.
  */
 public final class BackupMarker {
+
+  /** How often a node reads the marker. */
+  public static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   public static final String KEY = RegistryKey.stateOf("\u0005backup");
 

@@ -9,6 +9,7 @@ import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.RestoreOrder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Restores backups through this node, one at a time. It changes nothing before the file and the cluster have been checked. Thread-safe. */
 public final class ClusterRestore {
+
+  /** How often a node looks for an unfinished restore. */
+  public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final BackupContext node;
   private final Semaphore idle = new Semaphore(1);

@@ -24,7 +24,7 @@ import picocli.CommandLine.ScopeType;
       ClusterReports.Methods.class,
       ClusterReports.Jobs.class,
       ClusterReports.Children.class,
-      ClusterReports.Entities.class,
+      ListEntitiesCommand.class,
       ChildCommands.Explain.class,
       EventsCommand.class,
       ClusterReports.Plan.class,

@@ -5,7 +5,7 @@ import io.supervised.WrongTypeException;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.node.NodeSurvey;
+import io.supervised.engine.node.health.NodeSurvey;
 import io.supervised.engine.operator.DeliveryList;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.NodeActivity;

@@ -2,12 +2,14 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.MailboxTask;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.delivery.DeliveryOperations;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.registrar.StateReplacement;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +20,10 @@ import java.util.function.Function;
  * Lists, retries and discards the deliveries of one child on the node that holds it. Only a change activates the child. Methods
  * block, and return empty if the request should be repeated.
  */
-record DeliveryEditor(TargetChild child, LocalOperator node) {
+record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) {
 
   List<PendingDelivery> list() {
-    return node.host()
-        .find(child.name())
+    return host.find(child.name())
         .map(live -> new DeliveryOperations(live).list())
         .orElseGet(
             () -> Ledger.of(child.storedState(), child.held()::readPage, null).pending());
@@ -38,12 +39,11 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
 
   /** Returns the number of deliveries. */
   Optional<Integer> resolveParked(boolean discard) {
-    if (node.host().find(child.name()).isEmpty()
-        && PendingWork.of(child.storedState()).parked() == 0) {
+    if (host.find(child.name()).isEmpty() && PendingWork.of(child.storedState()).parked() == 0) {
       return Optional.of(0);
     }
     WriteConfirmation confirmation = new WriteConfirmation(
-        node.store(), reason -> AdminLog.LOG.parkedUnconfirmed(child.name(), reason));
+        store, reason -> AdminLog.LOG.parkedUnconfirmed(child.name(), reason));
     return inTurn(
             confirmation,
             deliveries -> discard ? deliveries.discardParked() : deliveries.retryParked())
@@ -57,12 +57,12 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
 
   private Optional<Boolean> change(
       String id, Function<DeliveryOperations, Optional<CompletableFuture<WriteOutcome>>> change) {
-    if (node.host().find(child.name()).isEmpty()
+    if (host.find(child.name()).isEmpty()
         && list().stream().noneMatch(delivery -> delivery.id().equals(id))) {
       throw AdminLog.LOG.noDelivery(child.name(), id);
     }
     WriteConfirmation confirmation = new WriteConfirmation(
-        node.store(), reason -> AdminLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
+        store, reason -> AdminLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
     return inTurn(confirmation, change).map(write -> {
       confirmation.await(write.orElseThrow(() -> AdminLog.LOG.noDelivery(child.name(), id)));
       return true;
@@ -73,7 +73,7 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
   private <T> Optional<T> inTurn(
       WriteConfirmation confirmation, Function<DeliveryOperations, T> change) {
     confirmation.requireStore(child.name());
-    Optional<LiveChild> live = node.host().find(child.name());
+    Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {
       var unused = child.held().ask(StateReplacement::wake);
       return Optional.empty();

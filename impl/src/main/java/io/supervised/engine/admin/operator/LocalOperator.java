@@ -121,14 +121,15 @@ public record LocalOperator(
 
   @Override
   public Optional<JsonState> readState(int segment, String child) {
-    return find(segment, child).flatMap(target -> new StateEditor(target, this).read());
+    return find(segment, child)
+        .flatMap(target -> new StateEditor(target, host, store, codec).read());
   }
 
   @Override
   public Optional<StateChanges> editState(
       int segment, String child, JsonState document, boolean dryRun) {
     return find(segment, child)
-        .map(target -> new StateEditor(target, this))
+        .map(target -> new StateEditor(target, host, store, codec))
         .flatMap(editor -> dryRun ? editor.preview(document) : editor.replace(document));
   }
 
@@ -142,17 +143,19 @@ public record LocalOperator(
   @Override
   public Optional<DeliveryList> deliveries(int segment, String child, int limit) {
     return find(segment, child)
-        .map(target -> DeliveryList.of(new DeliveryEditor(target, this).list(), limit));
+        .map(target -> DeliveryList.of(new DeliveryEditor(target, host, store).list(), limit));
   }
 
   @Override
   public Optional<Boolean> retryDelivery(int segment, String child, String id) {
-    return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).retry(id));
+    return find(segment, child)
+        .flatMap(target -> new DeliveryEditor(target, host, store).retry(id));
   }
 
   @Override
   public Optional<Boolean> discardDelivery(int segment, String child, String id) {
-    return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).discard(id));
+    return find(segment, child)
+        .flatMap(target -> new DeliveryEditor(target, host, store).discard(id));
   }
 
   /** Includes the children that should run but do not, because only their stored state shows their deliveries. Blocks. */
@@ -187,7 +190,7 @@ public record LocalOperator(
   @Override
   public Optional<Integer> resolveParked(int segment, String child, boolean discard) {
     return find(segment, child)
-        .flatMap(target -> new DeliveryEditor(target, this).resolveParked(discard));
+        .flatMap(target -> new DeliveryEditor(target, host, store).resolveParked(discard));
   }
 
   private Optional<TargetChild> find(int segment, String child) {

@@ -5,15 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.HeldChild;
 import io.supervised.engine.segment.registrar.StateReplacement;
 import java.security.MessageDigest;
@@ -44,12 +47,16 @@ final class StateEditor {
 
   private final TargetChild child;
   private final HeldChild held;
-  private final LocalOperator node;
+  private final ChildHost host;
+  private final Optional<Store> store;
+  private final Codec codec;
 
-  StateEditor(TargetChild child, LocalOperator node) {
+  StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Codec codec) {
     this.child = child;
     this.held = child.held();
-    this.node = node;
+    this.host = host;
+    this.store = store;
+    this.codec = codec;
   }
 
   private StateRules rules() {
@@ -77,14 +84,14 @@ final class StateEditor {
   /** A state that no deployed bean claims can be shown, but not replaced. */
   private String json(Snapshot state) {
     return isClaimed() || state.isNone()
-        ? StateJson.show(state, rules(), node.codec())
+        ? StateJson.show(state, rules(), codec)
         : StateJson.show(state);
   }
 
   Optional<StateChanges> replace(JsonState document) {
     var unused = rules(); // refuses a child without state before anything waits
-    WriteConfirmation confirmation = new WriteConfirmation(
-        node.store(), reason -> AdminLog.LOG.unconfirmed(child.name(), reason));
+    WriteConfirmation confirmation =
+        new WriteConfirmation(store, reason -> AdminLog.LOG.unconfirmed(child.name(), reason));
     confirmation.requireStore(child.name());
     return active()
         .map(state -> replaceActive(state, document))
@@ -105,7 +112,7 @@ final class StateEditor {
   }
 
   private Optional<StateOperations> active() {
-    return node.host().find(child.name()).flatMap(LiveChild::state);
+    return host.find(child.name()).flatMap(LiveChild::state);
   }
 
   private <T> Optional<T> inTurn(StateOperations state, Supplier<T> work) {
@@ -150,7 +157,7 @@ final class StateEditor {
       Optional<CompletionStage<WriteOutcome>> write = held.ask(
               segment -> segment.write(child.entry(), child.startId(), next))
           .flatMap(begun -> begun);
-      if (write.isPresent() && node.host().problems().startFailure(child.name()).isPresent()) {
+      if (write.isPresent() && host.problems().startFailure(child.name()).isPresent()) {
         var unused =
             held.ask(StateReplacement::wake); // the problem is listed until a start succeeds
       }
@@ -173,10 +180,10 @@ final class StateEditor {
     if (!revision(current).equals(document.revision())) {
       throw AdminLog.LOG.changed(child.name(), document.revision());
     }
-    Snapshot next = StateJson.parse(document.json(), current, rules(), node.codec());
+    Snapshot next = StateJson.parse(document.json(), current, rules(), codec);
     List<StateChanges.Change> first = new ArrayList<>();
     AtomicInteger total = new AtomicInteger();
-    StateJson.compare(current, next, rules(), node.codec(), (field, from, to) -> {
+    StateJson.compare(current, next, rules(), codec, (field, from, to) -> {
       if (total.incrementAndGet() <= StateChanges.MAX_LISTED) {
         first.add(new StateChanges.Change(field, from, to));
       }

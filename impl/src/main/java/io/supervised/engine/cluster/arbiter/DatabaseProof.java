@@ -38,6 +38,9 @@ import java.util.function.IntSupplier;
  */
 public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
 
+  /** The period of {@link #review}. */
+  public static final Duration REVIEW_INTERVAL = Duration.ofSeconds(5);
+
   private static final Backoff RETRY = Backoff.fixed(250);
   private static final Duration REQUIRED_LIMIT = Duration.ofSeconds(10);
 

@@ -8,6 +8,9 @@ import java.util.Optional;
 /** Reports a certificate that is about to expire or has expired, and logs that once a day. Open connections would hide it. Thread-safe. */
 public final class CertificateMonitor {
 
+  /** The period of {@link #check}. */
+  public static final Duration INTERVAL = Duration.ofSeconds(10);
+
   private final String use;
   private final String node;
   private final ReloadingContext context;

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventDispatcher implements AutoCloseable {
 
+  /** The period of {@link #checkBlocked}. */
+  public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
   static final int MAX_QUEUED = 100_000;
   static final int MAX_QUEUED_WITH_NODE_EVENTS = 110_000;
   static final Duration BLOCKED_THRESHOLD = Duration.ofSeconds(10);

@@ -8,6 +8,7 @@ import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.WriteListener;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class RejoinGuard implements ReplicaGuard {
+
+  /** The period of {@link #review}. */
+  public static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private static final long WAIT_SECONDS = 3;
 

@@ -13,6 +13,7 @@ import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.WantedChild;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -29,6 +30,9 @@ import java.util.function.Supplier;
  * with its bean starts it in that segment. {@link #check} is called by one thread.
  */
 public final class StrayChildMover {
+
+  /** The period of {@link #check} while the beans of the members differ. */
+  public static final Duration INTERVAL = Duration.ofMillis(200);
 
   private static final int MAX_IN_FLIGHT = 100;
 

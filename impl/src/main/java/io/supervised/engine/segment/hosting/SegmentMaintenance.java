@@ -24,6 +24,15 @@ import java.util.function.Supplier;
 /** Keeps the held segments in step with the registry: reads them again after changes of membership, purges tombstones and evicts. Thread-safe. */
 public final class SegmentMaintenance {
 
+  /** The period of {@link #reconcileGroups}. */
+  public static final Duration GROUP_INTERVAL = Duration.ofSeconds(1);
+
+  /** The period of {@link #compact}. */
+  public static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
+
+  /** The period of {@link #evict}. */
+  public static final Duration EVICTION_INTERVAL = Duration.ofMillis(500);
+
   /** Compaction loads all names of a segment, so no further one begins while this many are loaded. */
   private static final int MAX_LOADED = 10_000;
 

@@ -21,6 +21,7 @@ import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.hosting.SegmentHost;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
  * and happens once. Thread-safe.
  */
 public final class OnDemandChildren {
+
+  /** The period of {@link #endUnused}. */
+  public static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
 
   private final List<SupervisedBean> beans;
   private final ChildOperations operations;

@@ -17,7 +17,6 @@ import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.message.Proposal;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFaults;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -65,7 +64,7 @@ class EvenSplitTest {
   void one_half_runs_all_children_and_the_other_none() throws Exception {
     startCluster();
     assertThat(log.with("SUPV00016")).isEmpty();
-    NodeFaults.closeSockets(nodes.get(0));
+    nodes.get(0).faults().closeSockets();
     await()
         .atMost(AFTER_LEASE_EXPIRY)
         .untilAsserted(() -> assertThat(nodes).anySatisfy(loser -> {
@@ -89,7 +88,7 @@ class EvenSplitTest {
     unreachable = true;
     startCluster();
     await().atMost(SOON).untilAsserted(() -> assertThat(log.with("SUPV00016")).hasSize(2));
-    NodeFaults.closeSockets(nodes.get(0));
+    nodes.get(0).faults().closeSockets();
     await().atMost(AFTER_LEASE_EXPIRY).untilAsserted(() -> {
       assertThat(nodes).noneMatch(EvenSplitTest::hasQuorum);
       assertThat(nodes.stream().map(EvenSplitTest::running)).containsExactly(0, 0);

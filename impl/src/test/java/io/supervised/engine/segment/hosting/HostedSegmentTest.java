@@ -24,15 +24,10 @@ class HostedSegmentTest {
       ClusterSupervisor leaving = nodes.start("leaving");
       ClusterSupervisor staying = nodes.start("staying");
       List<SegmentSupervisor> seen = new CopyOnWriteArrayList<>();
-      DeliveryControl.probe(staying)
-          .orElseThrow()
-          .node()
-          .parts()
-          .segments
-          .setPassivation(segment -> {
-            seen.add(segment.supervisor());
-            return new IgnoringListener();
-          });
+      DeliveryControl.node(staying).orElseThrow().parts().segments.setPassivation(segment -> {
+        seen.add(segment.supervisor());
+        return new IgnoringListener();
+      });
 
       leaving.close();
 

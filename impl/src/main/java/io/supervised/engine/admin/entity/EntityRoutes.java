@@ -1,0 +1,137 @@
+package io.supervised.engine.admin.entity;
+
+import io.supervised.Supervisor;
+import io.supervised.engine.admin.AdminReports;
+import io.supervised.engine.admin.PassivatedReport;
+import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.http.Fields.Inline;
+import io.supervised.engine.admin.http.Permission;
+import io.supervised.engine.admin.http.Request;
+import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.admin.operator.BulkTermination;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.directory.BeanChildren;
+import io.supervised.engine.segment.directory.Directory;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The routes that list the entity types of this node, and list or terminate the entities of one type, without activating any. A type that this
+ * node lacks is accepted while it has entities.
+ */
+public final class EntityRoutes {
+  private final Directory directory;
+  private final Supervisor supervisor;
+
+  /** By the name that precedes the id in a full child name: {@code order}, or {@code eu:order} in a named supervisor. */
+  private final Map<String, ScopedType> types = new TreeMap<>();
+
+  /** An entity type in the supervisor whose names have a prefix. */
+  private record ScopedType(String prefix, EntityType type) {
+
+    String idOf(String child) {
+      return type.idOf(child.substring(prefix.length()));
+    }
+  }
+
+  /** The supervisor sees the children of all named supervisors, by their full names. */
+  public EntityRoutes(
+      Directory directory,
+      Supervisor supervisor,
+      List<SupervisedBean> beans,
+      Set<String> supervisors) {
+    this.directory = directory;
+    this.supervisor = supervisor;
+    SupervisorScope unnamed = SupervisorScope.unnamed(supervisors);
+    Stream.concat(Stream.of(unnamed), supervisors.stream().map(unnamed::named))
+        .forEach(scope -> beans.stream()
+            .flatMap(bean -> bean.entity().stream())
+            .forEach(type ->
+                types.put(scope.prefix() + type.name(), new ScopedType(scope.prefix(), type))));
+  }
+
+  public void addTo(AdminRouteTable routes) {
+    routes.get(
+        "/api/entities", Permission.READ, request -> Response.of(Map.of("types", types.keySet())));
+    routes.get("/api/entities/{type}", Permission.READ, request -> Response.of(page(request)));
+    routes.post("/api/entities/{type}/terminate", this::terminate, "confirm", "from", "limit");
+  }
+
+  private record Row(String id, String child, String state) {}
+
+  private record Page(
+      Optional<Long> count, List<Row> entities, boolean more, Optional<String> next) {}
+
+  /** Only the first page has the count, which reads all entities. */
+  private Page page(Request request) {
+    String name = request.required("type");
+    ScopedType type = typeOf(name);
+    BeanChildren children = childrenOf(type);
+    Optional<String> from = request.optional("from");
+    if (from.isEmpty()) {
+      requireKnown(name, children);
+    }
+    return children.page(
+        from.orElse(null),
+        AdminReports.limit(request.parameters()),
+        (child, entry) -> new Row(type.idOf(child), child, state(child, entry)),
+        (rows, next) -> new Page(
+            from.isEmpty() ? Optional.of(children.count()) : Optional.empty(),
+            rows,
+            next.isPresent(),
+            next));
+  }
+
+  /** Terminates one page, so that a request stays short, and a client that stops also stops the deletion. */
+  private Response terminate(Request request) {
+    String name = request.required("type");
+    if (!request.optional("confirm").equals(Optional.of(name))) {
+      throw AdminLog.LOG.notConfirmed(name);
+    }
+    BeanChildren children = childrenOf(typeOf(name));
+    Optional<String> from = request.optional("from");
+    if (from.isEmpty()) {
+      requireKnown(name, children);
+    }
+    record Report(@Inline BulkTermination.Result result, boolean more, Optional<String> next) {}
+    return Response.of(children.page(
+        from.orElse(null),
+        AdminReports.limit(request.parameters()),
+        (child, entry) -> child,
+        (names, next) -> new Report(
+            BulkTermination.of(names, supervisor::terminateChild), next.isPresent(), next)));
+  }
+
+  /** The supervisor of a removed type may have been removed too, so its name is not checked. */
+  private ScopedType typeOf(String name) {
+    int start = name.indexOf(':') + 1;
+    return types.getOrDefault(
+        name, new ScopedType(name.substring(0, start), new EntityType(name.substring(start))));
+  }
+
+  private BeanChildren childrenOf(ScopedType scoped) {
+    return directory.childrenOf(
+        scoped.type().name(), scoped.prefix() + scoped.type().prefix());
+  }
+
+  private void requireKnown(String name, BeanChildren children) {
+    if (!types.containsKey(name) && children.count() == 0) {
+      throw AdminLog.LOG.invalid(
+          "type", name, "one of " + types.keySet() + ", or a removed type that has entities");
+    }
+  }
+
+  private String state(String child, ChildEntry entry) {
+    return entry.isPassivated()
+        ? PassivatedReport.STATE
+        : directory.find(child).map(info -> info.state().name()).orElse(PassivatedReport.STATE);
+  }
+}

@@ -1,0 +1,58 @@
+package io.supervised.engine.node.event;
+
+import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Classifies how members leave, for reporting only: the protocol uses its own evidence. Thread-safe. */
+public final class DepartureTracker {
+
+  private final Map<Address, NodeId> met = new ConcurrentHashMap<>();
+  private final Set<Address> refusing = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> leaving = ConcurrentHashMap.newKeySet();
+
+  public void met(Address address, NodeId node) {
+    met.put(address, node);
+    refusing.remove(address);
+  }
+
+  public void refused(Address address) {
+    refusing.add(address);
+  }
+
+  /** Returns the members that have started to leave or drain since the last call. */
+  public List<Member> pollNewlyLeaving(State state) {
+    leaving.removeIf(node -> state.member(node).isPresent() && !isLeavingOrDraining(state, node));
+    return state.members().stream()
+        .filter(member -> isLeavingOrDraining(state, member.id()) && leaving.add(member.id()))
+        .toList();
+  }
+
+  public static boolean isLeavingOrDraining(State state, NodeId node) {
+    return state.isLeaving(node) || state.isDraining(node);
+  }
+
+  /** Classifies the departure of a node that has ceased to be a member. */
+  public DepartureKind classify(Member gone) {
+    if (leaving.remove(gone.id())) {
+      return DepartureKind.LEFT;
+    }
+    NodeId current = met.get(gone.address());
+    boolean replaced = current != null && !isSameProcess(current, gone.id());
+    met.remove(gone.address(), gone.id()); // addresses change along with the nodes
+    return replaced || refusing.contains(gone.address())
+        ? DepartureKind.DIED
+        : DepartureKind.SILENT;
+  }
+
+  /** The incarnation ids of one process differ only in their least significant bits. */
+  private static boolean isSameProcess(NodeId one, NodeId other) {
+    return one.incarnation().getMostSignificantBits()
+        == other.incarnation().getMostSignificantBits();
+  }
+}

@@ -1,0 +1,107 @@
+package io.supervised.engine.node.health;
+
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.delivery.NodeDeliveries;
+import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.Member;
+import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
+import io.supervised.engine.segment.directory.ChildNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/** Reports the outboxes of everyNode children whose node has left, for a day. One member scans for the whole cluster. Thread-safe. */
+public final class StrandedMessages {
+
+  public static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  private static final Duration LISTED = Duration.ofDays(1);
+
+  private final Supplier<State> state;
+  private final ChildNames names;
+  private final ChildRegistry registry;
+  private final Executor scanner;
+  private final AtomicBoolean scanning = new AtomicBoolean();
+  private volatile List<Member> scannedFor = List.of();
+  private volatile NavigableMap<String, Outbox> stranded = new TreeMap<>();
+
+  private record Outbox(int messages, Instant since) {}
+
+  public StrandedMessages(
+      Supplier<State> state, ChildNames names, ChildRegistry registry, Executor scanner) {
+    this.state = state;
+    this.names = names;
+    this.registry = registry;
+    this.scanner = scanner;
+  }
+
+  /** Scans after a change of membership. To be called periodically. */
+  public void check() {
+    State now = state.get();
+    if (!scannedFor.equals(now.members())
+        && names.beans().stream().anyMatch(SupervisedBean::everyNode)
+        && now.hasQuorum()
+        && registry.isOpen()
+        && scanning.compareAndSet(false, true)) {
+      scanner.execute(() -> update(now));
+    }
+  }
+
+  private void update(State now) {
+    try {
+      NavigableMap<String, Outbox> before = stranded;
+      stranded = now.members().get(0).id().equals(now.self().id()) ? scan(now) : new TreeMap<>();
+      scannedFor = now.members();
+      if (!before.keySet().containsAll(stranded.keySet())) {
+        problem().ifPresent(problem -> EngineLog.LOG.warn(problem.message()));
+      }
+    } catch (RuntimeException unavailable) {
+      EngineLog.LOG.debug("The scan for stranded messages failed, and is repeated", unavailable);
+    } finally {
+      scanning.set(false);
+    }
+  }
+
+  private NavigableMap<String, Outbox> scan(State now) {
+    NavigableMap<String, Outbox> found = new TreeMap<>();
+    registry.listings().forEachResident((child, entry) -> {
+      String node = names.nodeIn(child);
+      if (node != null && entry.shouldRun() && now.memberNamed(node).isEmpty()) {
+        registry
+            .readState(child, Consistency.ACKNOWLEDGED)
+            .map(saved ->
+                PendingWork.of(saved.stateOf(entry.desired().startId())).messages())
+            .filter(messages -> messages > 0)
+            .map(messages -> new Outbox(messages, Instant.now()))
+            .ifPresent(outbox -> found.put(child, stranded.getOrDefault(child, outbox)));
+      }
+    });
+    return found;
+  }
+
+  public Optional<Problem> problem() {
+    Instant expired = Instant.now().minus(LISTED);
+    List<Map.Entry<String, Outbox>> listed = stranded.entrySet().stream()
+        .filter(each -> each.getValue().since().isAfter(expired))
+        .toList();
+    long count = listed.stream().mapToLong(each -> each.getValue().messages()).sum();
+    return listed.stream()
+        .findFirst()
+        .map(first -> new Problem(
+            "messages-dropped",
+            NodeDeliveries.describeStranded(count, first.getKey()),
+            count,
+            first.getValue().since()));
+  }
+}
