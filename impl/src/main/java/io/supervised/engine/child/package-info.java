@@ -1,12 +1,15 @@
 /**
  * Runs the activations of children on this node: creates an instance, restores its state, runs its calls and timers in turn, commits
  * their changes, and destroys it. The {@code segment} area decides whether a child should run; this area executes its start and
- * stop requests and reports the outcome to an {@link io.supervised.engine.child.activation.ActivationListener}.
+ * stop requests and reports the outcome to an {@code activation.ActivationListener}.
  *
- * <p>{@link io.supervised.engine.child.activation.ChildHost} holds one {@link io.supervised.engine.child.activation.LiveChild} per activation. Calls,
- * timers ({@code ChildTimers}) and the node's own work ({@link io.supervised.engine.child.MailboxTask}) wait in its {@code Mailbox}.
- * After a call, {@code commit.CallCommit} decides whether to commit or roll back, and {@code commit.StateKeeper} writes the state.
- * {@code ChildLedger} holds the reminders, outgoing messages and receipts that are committed with it.
+ * <p>{@code activation.ChildHost} holds one {@code activation.LiveChild} per activation. Calls, timers ({@code timer.ChildTimers}) and the
+ * node's own work ({@link io.supervised.engine.child.MailboxTask}) wait in its {@code mailbox.Mailbox}. After a call, {@code commit.CallCommit}
+ * decides whether to commit or roll back, and {@code commit.StateKeeper} writes the state. {@code delivery.ChildLedger} holds the reminders,
+ * outgoing messages and receipts that are committed with it, and {@code entity.EntityLife} decides whether an entity exists.
+ *
+ * <p>The packages {@code timer}, {@code delivery} and {@code entity} see their activation as a {@link io.supervised.engine.child.HostedChild}.
+ * This package holds what they share, and the classes whose qualified names are part of the wire format.
  *
  * <p>{@link io.supervised.engine.child.executor.ChildThreads} owns the threads. An activation starts and stops on a {@code worker}
  * thread, and a work loop has its own {@code run} thread. A mailbox has no thread: it borrows a {@code call} thread while it has

@@ -195,6 +195,7 @@ public final class NodeDeliveries {
     clockListeners.forEach(Runnable::run);
   }
 
+  /** Adds a listener for {@link #clockChanged}. */
   public void onAdvance(Runnable listener) {
     clockListeners.add(listener);
   }
