@@ -4,23 +4,31 @@ import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
-import io.supervised.engine.call.CallFrame.Abandoned;
-import io.supervised.engine.call.CallFrame.Beacon;
-import io.supervised.engine.call.CallFrame.Bytes;
-import io.supervised.engine.call.CallFrame.Deadlocked;
-import io.supervised.engine.call.CallFrame.Leaving;
-import io.supervised.engine.call.CallFrame.LeavingNoted;
-import io.supervised.engine.call.CallFrame.Past;
-import io.supervised.engine.call.CallFrame.Probe;
-import io.supervised.engine.call.CallFrame.Refused;
-import io.supervised.engine.call.CallFrame.Request;
-import io.supervised.engine.call.CallFrame.Returned;
-import io.supervised.engine.call.CallFrame.Settled;
-import io.supervised.engine.call.CallFrame.Threw;
-import io.supervised.engine.call.CallFrame.UnknownRequest;
-import io.supervised.engine.call.CallFrame.Unsendable;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.CallFrame.Abandoned;
+import io.supervised.engine.call.frame.CallFrame.Beacon;
+import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame.Deadlocked;
+import io.supervised.engine.call.frame.CallFrame.Leaving;
+import io.supervised.engine.call.frame.CallFrame.LeavingNoted;
+import io.supervised.engine.call.frame.CallFrame.Past;
+import io.supervised.engine.call.frame.CallFrame.Probe;
+import io.supervised.engine.call.frame.CallFrame.Refused;
+import io.supervised.engine.call.frame.CallFrame.Request;
+import io.supervised.engine.call.frame.CallFrame.Returned;
+import io.supervised.engine.call.frame.CallFrame.Settled;
+import io.supervised.engine.call.frame.CallFrame.Threw;
+import io.supervised.engine.call.frame.CallFrame.UnknownRequest;
+import io.supervised.engine.call.frame.CallFrame.Unsendable;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.frame.Envelope;
+import io.supervised.engine.call.frame.FrameCodec;
+import io.supervised.engine.call.frame.RefusalReason;
+import io.supervised.engine.call.location.ChildLocations;
+import io.supervised.engine.call.location.LocalChildren;
+import io.supervised.engine.call.watch.Watches;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.member.NodeId;
@@ -106,7 +114,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             .sendThrough(new MessageTransport(local, outgoing, options.deadline(), callbacks)));
     this.deadlocks =
         new DeadlockDetector(cluster, chains, sessions, incoming, outgoing, outcomes, clock);
-    this.watches = new Watches(cluster, local, outgoing, sessions, scheduler, callbacks);
+    this.watches = new Watches(cluster, children, clock, sessions::send, scheduler, callbacks);
     this.router = new CallRouter(
         cluster,
         local,

@@ -1,7 +1,9 @@
 package io.supervised.engine.call;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.call.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.RefusalReason;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.member.NodeId;

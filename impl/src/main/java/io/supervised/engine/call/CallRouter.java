@@ -7,6 +7,11 @@ import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.RecordedQuery;
 import io.supervised.engine.call.BeanMethods.Target;
+import io.supervised.engine.call.location.ChildLocations;
+import io.supervised.engine.call.monitor.CallTimer;
+import io.supervised.engine.call.monitor.CallerCounts;
+import io.supervised.engine.call.watch.WatchedMethod;
+import io.supervised.engine.call.watch.Watches;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.mailbox.Callee;
@@ -484,21 +489,24 @@ public final class CallRouter {
     @Nullable
     Object[] arguments = plan.localArguments(local.codec(), query.call().args());
     List<String> context = local.propagation().capture(child, false);
-    return new WatchedMethod(
-        watches,
-        child,
-        version -> new PendingCall(
-            child,
-            plan,
-            local.codec(),
-            arguments,
-            false,
-            local.clock().getAsLong(),
-            CallOptions.nanos(timeoutOf(plan, within)),
-            List.of(),
-            new CallIdentity.Watched(version)
-                .addTo(withCreation(context, version.isEmpty() && !existingOnly)),
-            null));
+    return new WatchedMethod(watches, child, version -> {
+      PendingCall call = new PendingCall(
+          child,
+          plan,
+          local.codec(),
+          arguments,
+          false,
+          local.clock().getAsLong(),
+          CallOptions.nanos(timeoutOf(plan, within)),
+          List.of(),
+          new CallIdentity.Watched(version)
+              .addTo(withCreation(context, version.isEmpty() && !existingOnly)),
+          null);
+      outgoing.add(call);
+      CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+      var unused = call.outcome().thenAcceptAsync(outcome -> complete(result, outcome), callbacks);
+      return result;
+    });
   }
 
   private Duration timeoutOf(CallPlan plan, @Nullable Duration within) {

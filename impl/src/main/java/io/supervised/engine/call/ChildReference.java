@@ -9,6 +9,7 @@ import io.supervised.engine.base.stub.Recorder;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.SerializedChild.Form;
+import io.supervised.engine.call.watch.WatchedMethod;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.Receivers;

@@ -1,9 +1,11 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.call.CallFrame.Deadlocked;
-import io.supervised.engine.call.CallFrame.Probe;
 import io.supervised.engine.call.IncomingCalls.Blocker;
 import io.supervised.engine.call.PendingCall.Transmission;
+import io.supervised.engine.call.frame.CallFrame.Deadlocked;
+import io.supervised.engine.call.frame.CallFrame.Probe;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;

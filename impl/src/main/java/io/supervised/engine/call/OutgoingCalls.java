@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.call.CallFrame.Bytes;
-import io.supervised.engine.call.CallFrame.Request;
-import io.supervised.engine.call.CallFrame.Settled;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
+import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame.Request;
+import io.supervised.engine.call.frame.CallFrame.Settled;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.frame.RefusalReason;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;

@@ -1,7 +1,11 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.base.wire.SendQueue;
-import io.supervised.engine.call.CallFrame.Beacon;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.CallFrame.Beacon;
+import io.supervised.engine.call.frame.Envelope;
+import io.supervised.engine.call.frame.FrameCodec;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
 import java.util.Collections;

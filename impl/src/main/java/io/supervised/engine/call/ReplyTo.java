@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.call.frame.RefusalReason;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the reply to one call; used once, by any thread. */

@@ -4,7 +4,7 @@
  *
  * <p>A call begins at {@link io.supervised.engine.call.CallRouter}. {@code DirectCall} runs it at once if the child is local and idle.
  * Otherwise {@code OutgoingCalls} sends it to the current holder and resends it after a temporary refusal.
- * {@link io.supervised.engine.call.CallExchange} receives the frames that {@code FrameCodec} encodes. It passes requests to
+ * {@link io.supervised.engine.call.CallExchange} receives the frames that {@code frame.FrameCodec} encodes. It passes requests to
  * {@code IncomingCalls}, which enqueues them in the child's mailbox, and replies to {@code OutgoingCalls}.
  *
  * <p>This area starts no threads. The caller's thread encodes the arguments and normally sends the request; a {@code sender} thread

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildState;
-import io.supervised.engine.call.LocalChildren;
+import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.watch.StateVersion;

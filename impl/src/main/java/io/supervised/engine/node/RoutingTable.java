@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
-import io.supervised.engine.call.ChildLocations;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.ChildProblems;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.bean.SupervisedBean;

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.Token;
-import io.supervised.engine.call.Watches;
+import io.supervised.engine.call.watch.Watches;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.core.message.Input.SegmentIdle;
 import io.supervised.engine.node.event.EventDispatcher;

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.base.stub.MethodTable;
-import io.supervised.engine.call.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.frame.Envelope;
+import io.supervised.engine.call.frame.FrameCodec;
+import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.core.member.NodeId;

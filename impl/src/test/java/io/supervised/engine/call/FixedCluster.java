@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.core.member.NodeId;
 import java.util.List;
 import java.util.Map;

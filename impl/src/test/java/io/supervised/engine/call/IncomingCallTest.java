@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.call.IncomingCalls.Arrival;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;

@@ -6,9 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.NotExecutedException;
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.call.CallFrame.Beacon;
-import io.supervised.engine.call.CallFrame.Refused;
-import io.supervised.engine.call.CallFrame.Request;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.CallFrame.Beacon;
+import io.supervised.engine.call.frame.CallFrame.Refused;
+import io.supervised.engine.call.frame.CallFrame.Request;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.frame.Envelope;
+import io.supervised.engine.call.frame.FrameCodec;
+import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;

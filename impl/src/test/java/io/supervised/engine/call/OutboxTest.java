@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
-import io.supervised.engine.call.CallFrame.Bytes;
-import io.supervised.engine.call.CallFrame.Request;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame.Request;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.frame.Envelope;
+import io.supervised.engine.call.frame.FrameCodec;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;

@@ -3,6 +3,10 @@ package io.supervised.engine.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.wire.SendQueue;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.Envelope;
+import io.supervised.engine.call.frame.FrameCodec;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;

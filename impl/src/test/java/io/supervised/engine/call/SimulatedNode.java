@@ -1,6 +1,8 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.call.location.ChildLocations;
+import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.codec.Codec;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.call.CallerCounts;
+import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.child.activation.ChildHost;

@@ -113,7 +113,7 @@ public final class BeanSchema {
     return ownPlans;
   }
 
-  ClassModel model(Class<?> type) {
+  public ClassModel model(Class<?> type) {
     ClassModel known = models.get(type);
     if (known != null) {
       return known;

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How the objects of one class are taken apart and created. Thread-safe. */
-final class ClassModel {
+public final class ClassModel {
 
   private final Class<?> type;
   private final List<Field> fields;
@@ -155,11 +155,11 @@ final class ClassModel {
     return type.getSimpleName().hashCode() & 0xffff;
   }
 
-  Class<?> type() {
+  public Class<?> type() {
     return type;
   }
 
-  Shape shape() {
+  public Shape shape() {
     return shape;
   }
 
@@ -170,7 +170,7 @@ final class ClassModel {
         : Shape.of(NodeKind.SERIALIZED, type.getName());
   }
 
-  List<Field> fields() {
+  public List<Field> fields() {
     return fields;
   }
 

@@ -59,13 +59,13 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings({"unchecked", "rawtypes", "JdkObsolete"
 }) // restores whatever the application has chosen
-record ContainerType(
+public record ContainerType(
     Shape shape,
     Class<?> type,
     boolean hashed,
     Function<@Nullable Object, Object> create,
     @Nullable UnaryOperator<Object> freeze) {
-  static final String ENUM_TYPE = "enum";
+  public static final String ENUM_TYPE = "enum";
   private static final String COMPARATOR = "comparator";
 
   private static final String CAPACITY = "capacity";
@@ -172,7 +172,7 @@ record ContainerType(
     return types;
   }
 
-  static @Nullable ContainerType of(Object object) {
+  public static @Nullable ContainerType of(Object object) {
     ContainerType type =
         BY_CLASS.get(object instanceof EnumSet ? EnumSet.class : object.getClass());
     if (type == null) {
@@ -224,13 +224,13 @@ record ContainerType(
   }
 
   /** The name that identifies a stored type; unlike that of its shape, it distinguishes the immutable lists. */
-  static String name(Shape stored) {
+  public static String name(Shape stored) {
     List<String> variant = stored.type().former();
     return variant.isEmpty() ? stored.type().current() : variant.get(0);
   }
 
   /** The type with a {@link #name}. One of Kotlin has only its shape, because its class is the application's. */
-  static @Nullable ContainerType named(String name) {
+  public static @Nullable ContainerType named(String name) {
     Shape kotlin = KotlinTypes.shape(name);
     return kotlin != null
         ? plainAs(kotlin)
@@ -257,7 +257,7 @@ record ContainerType(
   }
 
   /** The stored type if the declared one accepts it, or else a default. */
-  static @Nullable ContainerType choose(NodeKind kind, String stored, Class<?> declared) {
+  public static @Nullable ContainerType choose(NodeKind kind, String stored, Class<?> declared) {
     ContainerType chosen = null;
     for (ContainerType type : ALL) {
       if (type.shape.kind() == kind
@@ -337,7 +337,7 @@ record ContainerType(
   }
 
   /** Replaces the content of a container; false if it has dropped elements as duplicates. */
-  static boolean fill(Object container, List<@Nullable Object> elements) {
+  public static boolean fill(Object container, List<@Nullable Object> elements) {
     if (container instanceof Map map) {
       map.clear();
       for (int at = 0; at < elements.size(); at += 2) {

@@ -26,9 +26,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a leaf or JDK value to another type, if that loses nothing. */
-final class Conversions {
+public final class Conversions {
   /** Bounds the text of a number, whose parsing takes quadratic time, and the integer that {@code 1e999999999} would become. */
-  static final int MAX_DIGITS = 10_000;
+  public static final int MAX_DIGITS = 10_000;
 
   private static final int DOUBLE_DIGITS = 17;
 
@@ -78,7 +78,7 @@ final class Conversions {
    *
    * @param parse whether text may stand for any value, as it does in JSON
    */
-  static @Nullable Object convert(Object value, Class<?> target, boolean parse) {
+  public static @Nullable Object convert(Object value, Class<?> target, boolean parse) {
     try {
       if (target.isInstance(value)) {
         return value;

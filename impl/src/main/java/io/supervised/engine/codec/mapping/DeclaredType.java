@@ -27,7 +27,7 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
     return index < arguments.size() ? arguments.get(index) : ANY;
   }
 
-  Class<?> boxed() {
+  public Class<?> boxed() {
     return raw.isPrimitive() ? MethodType.methodType(raw).wrap().returnType() : raw;
   }
 
@@ -51,7 +51,7 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
   }
 
   /** A subtype with the arguments that follow from this type: {@code Ok<Long>} for {@code Result<Long>}. */
-  DeclaredType asSubtype(Class<?> subtype) {
+  public DeclaredType asSubtype(Class<?> subtype) {
     if (subtype == raw) {
       return this;
     }
@@ -76,7 +76,7 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
   }
 
   /** The type of an adapter's form for a value that is declared with this type. */
-  DeclaredType formOf(Adapter adapter) {
+  public DeclaredType formOf(Adapter adapter) {
     DeclaredType adapted = raw.isAssignableFrom(adapter.type())
         ? asSubtype(adapter.type())
         : asSupertype(adapter.type());

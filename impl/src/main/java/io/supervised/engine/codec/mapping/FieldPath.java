@@ -6,7 +6,7 @@ import io.supervised.engine.codec.tree.TreeNode;
 import org.jspecify.annotations.Nullable;
 
 /** The position of a traversal, such as {@code order.lines[3].price}. Map entries of stored values are numbered, because keys are data. */
-final class FieldPath {
+public final class FieldPath {
 
   /** The type of a root whose paths are written as {@link SerializationException#path} documents them for calls. */
   static final String CALL = "call";
@@ -24,14 +24,14 @@ final class FieldPath {
   private int index;
   private @Nullable Object key;
 
-  FieldPath(@Nullable FieldPath parent, Shape shape) {
+  public FieldPath(@Nullable FieldPath parent, Shape shape) {
     this.parent = parent != null && parent.depth > MAX_STEPS ? parent.parent : parent;
     this.shape = shape;
     this.depth = parent == null ? 1 : parent.depth + 1;
   }
 
   /** Moves this path to a value of its node. */
-  FieldPath at(int value) {
+  public FieldPath at(int value) {
     index = value;
     return this;
   }

@@ -280,7 +280,9 @@ public final class TreeBinder {
   }
 
   private @Nullable Object leaf(@Nullable Object value, DeclaredType type, FieldPath path) {
-    if (edited && type.raw() == String.class && JsonWriter.scalar(value) instanceof String text) {
+    if (edited
+        && type.raw() == String.class
+        && StoredScalars.scalar(value) instanceof String text) {
       return text;
     }
     if (edited && value instanceof String name && type.raw().isEnum()) {
@@ -425,8 +427,7 @@ public final class TreeBinder {
         declared.isAssignableFrom(stored.type()) ? stored : WrapperType.forClass(declared));
   }
 
-  @Nullable
-  Object deserialize(TreeNode node, DeclaredType type, FieldPath path) {
+  public @Nullable Object deserialize(TreeNode node, DeclaredType type, FieldPath path) {
     return frames.value(node, type, path);
   }
 

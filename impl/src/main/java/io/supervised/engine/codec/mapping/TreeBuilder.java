@@ -169,7 +169,7 @@ public final class TreeBuilder {
     }
   }
 
-  TreeNode node(Object object, FieldPath path) {
+  public TreeNode node(Object object, FieldPath path) {
     TreeNode node = nodeOf(object, path);
     convertDeferred();
     return node;

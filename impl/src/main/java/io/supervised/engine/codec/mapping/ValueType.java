@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mutable whether references to one object must remain shared
  */
-record ValueType(
+public record ValueType(
     Shape shape,
     Class<?> type,
     boolean mutable,
@@ -55,7 +55,7 @@ record ValueType(
       leaf -> leaf instanceof String text ? Base64.getDecoder().decode(text) : (byte[]) leaf);
 
   /** For a string with an unpaired surrogate, which UTF-8 cannot represent. */
-  static final ValueType UTF16 = text(String.class, false, text -> text);
+  public static final ValueType UTF16 = text(String.class, false, text -> text);
 
   private static final List<ValueType> ALL = List.of(
       BYTES,
@@ -105,7 +105,7 @@ record ValueType(
   private static final Map<String, ValueType> BY_NAME =
       ALL.stream().collect(Collectors.toMap(type -> type.type.getSimpleName(), type -> type));
 
-  static @Nullable ValueType forClass(Class<?> type) {
+  public static @Nullable ValueType forClass(Class<?> type) {
     return BY_CLASS.get(ZoneId.class.isAssignableFrom(type) ? ZoneId.class : type);
   }
 
@@ -118,11 +118,11 @@ record ValueType(
         || forClass(type) != null;
   }
 
-  static @Nullable ValueType named(String name) {
+  public static @Nullable ValueType named(String name) {
     return BY_NAME.get(name);
   }
 
-  static Object read(TreeNode node) {
+  public static Object read(TreeNode node) {
     return requireNonNull(BY_NAME.get(node.type()))
         .fromLeaf
         .apply(requireNonNull(node.values()[0]));
@@ -135,7 +135,7 @@ record ValueType(
   }
 
   /** Whether a value is stored as it is. */
-  static boolean isLeaf(@Nullable Object value) {
+  public static boolean isLeaf(@Nullable Object value) {
     return value instanceof String text
         ? isWellFormed(text)
         : value == null

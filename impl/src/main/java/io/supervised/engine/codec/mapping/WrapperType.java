@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** A JDK type that holds one other value: an optional, a reference, or a view of a collection. The names are part of the stored format. */
 @SuppressWarnings({"unchecked", "rawtypes", "JdkObsolete"
 }) // restores whatever the application has chosen
-record WrapperType(
+public record WrapperType(
     Shape shape,
     Class<?> type,
     Function<Object, @Nullable Object> unwrap,
@@ -88,7 +88,7 @@ record WrapperType(
     return types;
   }
 
-  static @Nullable WrapperType forClass(Class<?> type) {
+  public static @Nullable WrapperType forClass(Class<?> type) {
     return BY_CLASS.get(type);
   }
 
@@ -96,12 +96,12 @@ record WrapperType(
     return BY_CLASS.keySet().stream().anyMatch(type::isAssignableFrom);
   }
 
-  static WrapperType named(String name) {
+  public static WrapperType named(String name) {
     return requireNonNull(find(name));
   }
 
   /** The wrapper of an adapted value has only its shape, because its adapter is the application's. */
-  static @Nullable WrapperType find(String name) {
+  public static @Nullable WrapperType find(String name) {
     if (AdaptedShapes.isName(name)) {
       return new WrapperType(
           Shape.of(NodeKind.WRAPPER, name), Object.class, value -> value, Objects::requireNonNull);
@@ -116,7 +116,7 @@ record WrapperType(
     return wrap.apply(content);
   }
 
-  boolean isView() {
+  public boolean isView() {
     return type.isInterface();
   }
 
@@ -124,7 +124,7 @@ record WrapperType(
     return !isView() && type != AtomicReference.class;
   }
 
-  DeclaredType content(DeclaredType declared) {
+  public DeclaredType content(DeclaredType declared) {
     Class<?> primitive = PRIMITIVE_CONTENT.get(type);
     if (primitive != null) {
       return DeclaredType.of(primitive);

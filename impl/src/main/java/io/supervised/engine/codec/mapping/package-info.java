@@ -1,4 +1,4 @@
-/** Converts between the application's objects, the tree of a state, and JSON. */
+/** Converts between the application's objects and the tree of a state or a value. */
 @NullMarked
 package io.supervised.engine.codec.mapping;
 

@@ -3,7 +3,7 @@ package io.supervised.engine.node.health;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.base.problem.ProblemList;
-import io.supervised.engine.call.CallerCounts;
+import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.metrics.NodeMetrics;

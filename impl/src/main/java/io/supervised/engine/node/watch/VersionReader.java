@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 public record VersionReader(
     ChildHost host, SegmentHost segments, ChildNames names, Scheduler thread) {
 
-  /** As {@link io.supervised.engine.call.LocalChildren#versionOf}. */
+  /** As {@link io.supervised.engine.call.location.LocalChildren#versionOf}. */
   public CompletionStage<Optional<StateVersion>> versionOf(String child) {
     Optional<StateVersion> active = host.find(child).map(LiveChild::stateVersion);
     if (active.isPresent()) {

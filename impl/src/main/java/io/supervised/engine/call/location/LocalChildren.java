@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.location;
 
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.mailbox.Callee;

@@ -1,4 +1,4 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import io.supervised.engine.codec.mapping.Conversions;
+import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.tree.LimitExceededException;
 import java.io.IOException;
 import java.io.Reader;

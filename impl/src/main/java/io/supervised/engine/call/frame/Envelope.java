@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.frame;
 
 import io.supervised.engine.core.member.NodeId;
 
@@ -10,4 +10,4 @@ import io.supervised.engine.core.member.NodeId;
  * @param number the sequence number among the frames from this sender to this receiver
  * @param stamp when it was sent, by the sender's monotonic clock, in nanoseconds
  */
-record Envelope(NodeId from, NodeId to, long number, long stamp, CallFrame frame) {}
+public record Envelope(NodeId from, NodeId to, long number, long stamp, CallFrame frame) {}

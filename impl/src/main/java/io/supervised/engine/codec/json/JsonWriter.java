@@ -1,16 +1,22 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.adapter.Adapters;
+import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.mapping.ContainerType;
+import io.supervised.engine.codec.mapping.Conversions;
+import io.supervised.engine.codec.mapping.DeclaredType;
+import io.supervised.engine.codec.mapping.StoredScalars;
+import io.supervised.engine.codec.mapping.ValueType;
+import io.supervised.engine.codec.mapping.WrapperType;
 import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -265,7 +271,7 @@ public final class JsonWriter {
     if (value instanceof TreeNode node && isOpaque(node)) {
       shown = opaque(node, place);
     } else if (value instanceof TreeNode node
-        && (node.isShared() || (place.depth() > MAX_DEPTH && scalar(node) == null))) {
+        && (node.isShared() || (place.depth() > MAX_DEPTH && StoredScalars.scalar(node) == null))) {
       shown = new Shown(identified(node, place));
     } else if (value instanceof String text && isRepeatedTooOften(text)) {
       shown = hide("serialized:" + place.path() + " String", new Hidden(text, null));
@@ -348,7 +354,7 @@ public final class JsonWriter {
   private static Shown leaf(Object value, Object json, DeclaredType declared) {
     Object escaped = json;
     if (json instanceof String text && !ValueType.isLeaf(text)) {
-      escaped = Map.of(UTF16, scalar(ValueType.UTF16.toLeaf().apply(text)));
+      escaped = Map.of(UTF16, StoredScalars.scalar(ValueType.UTF16.toLeaf().apply(text)));
     } else if (json instanceof String text && isPlaceholder(text)) {
       escaped = Map.of(TEXT, text);
     }
@@ -509,27 +515,6 @@ public final class JsonWriter {
   }
 
   static @Nullable String keyText(@Nullable Object key) {
-    return Objects.toString(scalar(key), null);
-  }
-
-  /** The text, number or boolean that shows a value; null if it has none. */
-  static @Nullable Object scalar(@Nullable Object value) {
-    if (value instanceof TreeNode node) {
-      return switch (node.kind()) {
-        case ENUM -> node.shape().fields().get(0).current();
-        case VALUE -> scalar(ValueType.read(node));
-        default -> null;
-      };
-    } else if (value instanceof byte[] bytes) {
-      return Base64.getEncoder().encodeToString(bytes);
-    } else if ((value instanceof Double || value instanceof Float)
-        && !Double.isFinite(((Number) value).doubleValue())) {
-      return value.toString();
-    } else if (value == null || value instanceof Number || value instanceof Boolean) {
-      return value;
-    }
-    ValueType type = ValueType.forClass(value.getClass());
-    Object leaf = type == null ? null : type.toLeaf().apply(value);
-    return leaf instanceof byte[] ? value.toString() : leaf;
+    return Objects.toString(StoredScalars.scalar(key), null);
   }
 }

@@ -1,10 +1,12 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.watch;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.watch.WatchLog;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -13,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A read-only call whose result can be awaited or subscribed to.
  *
- * @param reads as for a {@link Watch}
+ * @param reads makes the call, given the version of the state that the watch knows
  */
-record WatchedMethod(Watches node, String child, Function<String, PendingCall> reads)
+public record WatchedMethod(Watches node, String child, Function<String, CompletionStage<?>> reads)
     implements Flow.Publisher<Object> {
 
   @Override
@@ -24,7 +26,7 @@ record WatchedMethod(Watches node, String child, Function<String, PendingCall> r
         node,
         child,
         reads,
-        CallOptions.MAX_DURATION,
+        ChronoUnit.FOREVER.getDuration(),
         new Publishing(requireNonNull(subscriber, "subscriber")));
     subscriber.onSubscribe(watch);
     try {
@@ -34,7 +36,7 @@ record WatchedMethod(Watches node, String child, Function<String, PendingCall> r
     }
   }
 
-  CompletableFuture<@Nullable Object> await(
+  public CompletableFuture<@Nullable Object> await(
       Predicate<@Nullable Object> condition, Duration timeout) {
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     Watch watch = new Watch(node, child, reads, timeout, new Awaiting(condition, result));

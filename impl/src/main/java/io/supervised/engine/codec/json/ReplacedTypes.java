@@ -1,5 +1,7 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
+import io.supervised.engine.codec.mapping.StoredScalars;
+import io.supervised.engine.codec.mapping.WrapperType;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.StateDocument;
@@ -42,7 +44,7 @@ final class ReplacedTypes {
           ? value
           : new TreeNode(wrapper.shape(), adopt(value, wrapper.values()[0], key, depth + 1));
     }
-    Object json = JsonWriter.scalar(value);
+    Object json = StoredScalars.scalar(value);
     if (json != null) {
       return Objects.requireNonNullElse(scalar(json, replaced, key), value);
     }
@@ -62,7 +64,7 @@ final class ReplacedTypes {
 
   /** A text becomes a number only where JSON requires the quotes. */
   private static @Nullable Object scalar(Object json, Object replaced, boolean key) {
-    Object converted = JsonWriter.scalar(replaced) == null
+    Object converted = StoredScalars.scalar(replaced) == null
         ? null
         : JsonScalars.read(json, JsonScalars.className(replaced));
     if (converted == null
@@ -92,7 +94,7 @@ final class ReplacedTypes {
     @Nullable Object[] values = Arrays.copyOf(old.values(), first + elements.size());
     for (int at = 0; at < elements.size(); at++) {
       Object element = elements.get(at);
-      int from = partners[at / width] < 0 && JsonWriter.scalar(element) != null
+      int from = partners[at / width] < 0 && StoredScalars.scalar(element) != null
           ? old.elements().size() / width - 1
           : partners[at / width];
       Object replaced = from < 0 ? null : old.elements().get(from * width + at % width);

@@ -1,5 +1,10 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
+import io.supervised.engine.codec.mapping.ContainerType;
+import io.supervised.engine.codec.mapping.Conversions;
+import io.supervised.engine.codec.mapping.DeclaredType;
+import io.supervised.engine.codec.mapping.StoredScalars;
+import io.supervised.engine.codec.mapping.ValueType;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -20,7 +25,7 @@ final class JsonScalars {
 
   /** The text, number or boolean for a value of a tree; null if it has none. */
   static @Nullable Object json(@Nullable Object value) {
-    Object scalar = JsonWriter.scalar(value);
+    Object scalar = StoredScalars.scalar(value);
     return scalar instanceof Number number
             && (number instanceof BigDecimal
                 || Math.abs(number.doubleValue()) >= EXACT_INTEGERS

@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.frame;
 
 /**
  * Identifies a call of a node.
@@ -7,10 +7,10 @@ package io.supervised.engine.call;
  *     refuses the rest, so that none overtakes it
  * @param number unique in the calling process, and increasing for each child
  */
-record CallId(long stream, long number) {
+public record CallId(long stream, long number) {
 
   /** No call. */
-  static final CallId NONE = new CallId(0, 0);
+  public static final CallId NONE = new CallId(0, 0);
 
   /** Omits the stream, which is often the preceding number, so that a hash of both would be poorly distributed. */
   @Override

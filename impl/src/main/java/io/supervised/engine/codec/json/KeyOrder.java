@@ -1,4 +1,4 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
 import java.util.Collection;
 import java.util.LinkedHashSet;

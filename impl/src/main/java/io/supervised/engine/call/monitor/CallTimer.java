@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.monitor;
 
 import java.lang.reflect.Method;
 import jdk.jfr.Category;
@@ -28,7 +28,7 @@ public final class CallTimer {
   }
 
   /** Starts timing a call. */
-  static CallTimer begin() {
+  public static CallTimer begin() {
     if (!mayBeRecording()) {
       return new CallTimer(null);
     }
@@ -38,7 +38,7 @@ public final class CallTimer {
   }
 
   /** Stops timing, and returns whether the call took long enough for {@link #record}. */
-  boolean isSlow() {
+  public boolean isSlow() {
     if (event == null) {
       return false;
     }
@@ -51,7 +51,7 @@ public final class CallTimer {
    *
    * @param host the node of the child, or empty if it is unknown
    */
-  void record(String child, Method method, String host, @Nullable Throwable failure) {
+  public void record(String child, Method method, String host, @Nullable Throwable failure) {
     if (event != null) {
       event.child = child;
       event.method = method.getDeclaringClass().getName() + "." + method.getName();

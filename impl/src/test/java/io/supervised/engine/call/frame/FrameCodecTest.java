@@ -1,15 +1,15 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.call.CallFrame.Deadlocked;
-import io.supervised.engine.call.CallFrame.Interest;
-import io.supervised.engine.call.CallFrame.Notice;
-import io.supervised.engine.call.CallFrame.Past;
-import io.supervised.engine.call.CallFrame.Probe;
-import io.supervised.engine.call.CallFrame.Refused;
-import io.supervised.engine.call.CallFrame.UnknownRequest;
+import io.supervised.engine.call.frame.CallFrame.Deadlocked;
+import io.supervised.engine.call.frame.CallFrame.Interest;
+import io.supervised.engine.call.frame.CallFrame.Notice;
+import io.supervised.engine.call.frame.CallFrame.Past;
+import io.supervised.engine.call.frame.CallFrame.Probe;
+import io.supervised.engine.call.frame.CallFrame.Refused;
+import io.supervised.engine.call.frame.CallFrame.UnknownRequest;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.List;

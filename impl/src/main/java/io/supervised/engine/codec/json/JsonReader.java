@@ -1,24 +1,31 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
-import static io.supervised.engine.codec.mapping.JsonWriter.CLASS;
-import static io.supervised.engine.codec.mapping.JsonWriter.CONSTANT;
-import static io.supervised.engine.codec.mapping.JsonWriter.CONTENT;
-import static io.supervised.engine.codec.mapping.JsonWriter.ENTRIES;
-import static io.supervised.engine.codec.mapping.JsonWriter.EXPORT;
-import static io.supervised.engine.codec.mapping.JsonWriter.ID;
-import static io.supervised.engine.codec.mapping.JsonWriter.ITEMS;
-import static io.supervised.engine.codec.mapping.JsonWriter.KEYS;
-import static io.supervised.engine.codec.mapping.JsonWriter.OBJECTS;
-import static io.supervised.engine.codec.mapping.JsonWriter.ORDER;
-import static io.supervised.engine.codec.mapping.JsonWriter.REFERENCE;
-import static io.supervised.engine.codec.mapping.JsonWriter.TEXT;
-import static io.supervised.engine.codec.mapping.JsonWriter.TYPES;
-import static io.supervised.engine.codec.mapping.JsonWriter.UTF16;
-import static io.supervised.engine.codec.mapping.JsonWriter.VALUE;
-import static io.supervised.engine.codec.mapping.PlainTree.TYPE;
+import static io.supervised.engine.codec.json.JsonWriter.CLASS;
+import static io.supervised.engine.codec.json.JsonWriter.CONSTANT;
+import static io.supervised.engine.codec.json.JsonWriter.CONTENT;
+import static io.supervised.engine.codec.json.JsonWriter.ENTRIES;
+import static io.supervised.engine.codec.json.JsonWriter.EXPORT;
+import static io.supervised.engine.codec.json.JsonWriter.ID;
+import static io.supervised.engine.codec.json.JsonWriter.ITEMS;
+import static io.supervised.engine.codec.json.JsonWriter.KEYS;
+import static io.supervised.engine.codec.json.JsonWriter.OBJECTS;
+import static io.supervised.engine.codec.json.JsonWriter.ORDER;
+import static io.supervised.engine.codec.json.JsonWriter.REFERENCE;
+import static io.supervised.engine.codec.json.JsonWriter.TEXT;
+import static io.supervised.engine.codec.json.JsonWriter.TYPES;
+import static io.supervised.engine.codec.json.JsonWriter.UTF16;
+import static io.supervised.engine.codec.json.JsonWriter.VALUE;
+import static io.supervised.engine.codec.json.PlainTree.TYPE;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.mapping.ContainerType;
+import io.supervised.engine.codec.mapping.Conversions;
+import io.supervised.engine.codec.mapping.MismatchException;
+import io.supervised.engine.codec.mapping.StoredScalars;
+import io.supervised.engine.codec.mapping.TreeBuilder;
+import io.supervised.engine.codec.mapping.ValueType;
+import io.supervised.engine.codec.mapping.WrapperType;
 import io.supervised.engine.codec.tree.LimitExceededException;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
@@ -132,7 +139,7 @@ public final class JsonReader {
     if (wrapper != null) {
       count(1);
       Object content = value(json, type.get(CONTENT));
-      return wrapper.isView() && (content == null || JsonWriter.scalar(content) != null)
+      return wrapper.isView() && (content == null || StoredScalars.scalar(content) != null)
           ? content
           : new TreeNode(wrapper.shape(), content);
     } else if (json == null) {

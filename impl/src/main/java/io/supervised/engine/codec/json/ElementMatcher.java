@@ -1,5 +1,6 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
+import io.supervised.engine.codec.mapping.StoredScalars;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayDeque;
@@ -103,7 +104,7 @@ final class ElementMatcher {
 
   private static long hash(@Nullable Object value, int levels) {
     Object inner = TreeNode.unwrap(value);
-    Object scalar = JsonWriter.scalar(inner);
+    Object scalar = StoredScalars.scalar(inner);
     if (scalar != null || !(inner instanceof TreeNode node)) {
       // A document may have 1 or "1" for 1L or 1.0.
       return mix(String.valueOf(

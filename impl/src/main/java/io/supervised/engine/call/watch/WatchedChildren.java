@@ -1,7 +1,9 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.watch;
 
-import io.supervised.engine.call.CallFrame.Interest;
-import io.supervised.engine.call.CallFrame.Notice;
+import io.supervised.engine.call.frame.CallFrame.Interest;
+import io.supervised.engine.call.frame.CallFrame.Notice;
+import io.supervised.engine.call.location.ChildLocations;
+import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.core.member.NodeId;
 import java.util.HashMap;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Holds the interests of all nodes in this node's children, and answers each one once, when its version is outdated. Thread-safe. */
@@ -19,7 +22,8 @@ final class WatchedChildren {
   private static final long EXPIRY_NANOS = 3 * Watch.RENEWAL_NANOS;
 
   private final ChildLocations cluster;
-  private final LocalCallContext local;
+  private final LocalChildren children;
+  private final LongSupplier clock;
   private final Executor executor;
   private final BiConsumer<NodeId, Notice> sender;
   private final Map<String, Map<Watcher, Known>> interests = new ConcurrentHashMap<>();
@@ -30,11 +34,13 @@ final class WatchedChildren {
 
   WatchedChildren(
       ChildLocations cluster,
-      LocalCallContext local,
+      LocalChildren children,
+      LongSupplier clock,
       Executor executor,
       BiConsumer<NodeId, Notice> sender) {
     this.cluster = cluster;
-    this.local = local;
+    this.children = children;
+    this.clock = clock;
     this.executor = executor;
     this.sender = sender;
   }
@@ -46,7 +52,7 @@ final class WatchedChildren {
       remove(interest.child(), watcher, any -> true);
       return;
     }
-    Known known = new Known(StateVersion.parse(interest.known()), local.clock().getAsLong());
+    Known known = new Known(StateVersion.parse(interest.known()), clock.getAsLong());
     Known before;
     synchronized (this) {
       before =
@@ -65,9 +71,9 @@ final class WatchedChildren {
   }
 
   /** Compares the versions of children that another holder may have written. Does not block. */
-  void compareAll(Predicate<String> children) {
+  void compareAll(Predicate<String> names) {
     if (!interests.isEmpty()) {
-      executor.execute(() -> interests.keySet().stream().filter(children).forEach(this::onWritten));
+      executor.execute(() -> interests.keySet().stream().filter(names).forEach(this::onWritten));
     }
   }
 
@@ -76,7 +82,7 @@ final class WatchedChildren {
   }
 
   private void compare(String child, Map<Watcher, Known> watchers) {
-    var unused = local.children().versionOf(child).thenAccept(found -> {
+    var unused = children.versionOf(child).thenAccept(found -> {
       // A read makes the watcher learn the location of a child that has moved.
       Optional<StateVersion> version =
           found.or(() -> cluster.remoteLocation(child).map(any -> StateVersion.NONE));
@@ -103,7 +109,7 @@ final class WatchedChildren {
   }
 
   synchronized void expire() {
-    long now = local.clock().getAsLong();
+    long now = clock.getAsLong();
     interests.values().removeIf(watchers -> {
       watchers.values().removeIf(known -> now - known.renewed() > EXPIRY_NANOS);
       return watchers.isEmpty();

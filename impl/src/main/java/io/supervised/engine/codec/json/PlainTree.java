@@ -1,9 +1,18 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.mapping.ContainerType;
+import io.supervised.engine.codec.mapping.DeclaredType;
+import io.supervised.engine.codec.mapping.FieldPath;
+import io.supervised.engine.codec.mapping.MismatchException;
+import io.supervised.engine.codec.mapping.TreeBinder;
+import io.supervised.engine.codec.mapping.TreeBuilder;
+import io.supervised.engine.codec.mapping.ValueType;
+import io.supervised.engine.codec.mapping.WrapperType;
 import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;

@@ -1,24 +1,24 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.frame;
 
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
-import io.supervised.engine.call.CallFrame.Abandoned;
-import io.supervised.engine.call.CallFrame.Beacon;
-import io.supervised.engine.call.CallFrame.Bytes;
-import io.supervised.engine.call.CallFrame.Deadlocked;
-import io.supervised.engine.call.CallFrame.Interest;
-import io.supervised.engine.call.CallFrame.Leaving;
-import io.supervised.engine.call.CallFrame.LeavingNoted;
-import io.supervised.engine.call.CallFrame.Notice;
-import io.supervised.engine.call.CallFrame.Past;
-import io.supervised.engine.call.CallFrame.Probe;
-import io.supervised.engine.call.CallFrame.Refused;
-import io.supervised.engine.call.CallFrame.Request;
-import io.supervised.engine.call.CallFrame.Returned;
-import io.supervised.engine.call.CallFrame.Settled;
-import io.supervised.engine.call.CallFrame.Threw;
-import io.supervised.engine.call.CallFrame.UnknownRequest;
-import io.supervised.engine.call.CallFrame.Unsendable;
+import io.supervised.engine.call.frame.CallFrame.Abandoned;
+import io.supervised.engine.call.frame.CallFrame.Beacon;
+import io.supervised.engine.call.frame.CallFrame.Bytes;
+import io.supervised.engine.call.frame.CallFrame.Deadlocked;
+import io.supervised.engine.call.frame.CallFrame.Interest;
+import io.supervised.engine.call.frame.CallFrame.Leaving;
+import io.supervised.engine.call.frame.CallFrame.LeavingNoted;
+import io.supervised.engine.call.frame.CallFrame.Notice;
+import io.supervised.engine.call.frame.CallFrame.Past;
+import io.supervised.engine.call.frame.CallFrame.Probe;
+import io.supervised.engine.call.frame.CallFrame.Refused;
+import io.supervised.engine.call.frame.CallFrame.Request;
+import io.supervised.engine.call.frame.CallFrame.Returned;
+import io.supervised.engine.call.frame.CallFrame.Settled;
+import io.supervised.engine.call.frame.CallFrame.Threw;
+import io.supervised.engine.call.frame.CallFrame.UnknownRequest;
+import io.supervised.engine.call.frame.CallFrame.Unsendable;
 import io.supervised.engine.core.member.NodeId;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.List;
  * it; other unknown kinds are dropped. A frame that needs no reply has {@link CallId#NONE} as its id, so its refusal is
  * ignored.
  */
-final class FrameCodec {
+public final class FrameCodec {
 
   private static final int VERSION = 2;
   private static final int HEADER_BYTES = 64;
@@ -57,7 +57,7 @@ final class FrameCodec {
 
   private FrameCodec() {}
 
-  static byte[] encode(Envelope envelope) {
+  public static byte[] encode(Envelope envelope) {
     WireOutput out = new WireOutput(HEADER_BYTES + sizeOf(envelope.frame()));
     out.writeByte(VERSION);
     out.writeUuid(envelope.from().incarnation());
@@ -174,7 +174,7 @@ final class FrameCodec {
    *
    * @throws IOException if the bytes are not an envelope, or have another version
    */
-  static Envelope decode(byte[] bytes, int offset, int length) throws IOException {
+  public static Envelope decode(byte[] bytes, int offset, int length) throws IOException {
     WireInput in = new WireInput(bytes, offset, length);
     int version = in.readUnsignedByte();
     if (version != VERSION) {

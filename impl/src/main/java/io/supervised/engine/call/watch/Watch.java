@@ -1,9 +1,9 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.watch;
 
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.NoSuchChildException;
-import io.supervised.engine.call.CallFrame.Interest;
+import io.supervised.engine.call.frame.CallFrame.Interest;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.child.watch.VersionedValue;
@@ -11,6 +11,7 @@ import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -30,7 +31,7 @@ final class Watch implements Flow.Subscription {
   private final Watches node;
   private final long id;
   private final String child;
-  private final Function<String, PendingCall> reads;
+  private final Function<String, CompletionStage<?>> reads;
   private final Observer observer;
   private final Duration timeout;
   private final long deadline;
@@ -57,11 +58,11 @@ final class Watch implements Flow.Subscription {
     void onError(Throwable failure);
   }
 
-  /** {@code reads} creates the call that reads the value, given the known version. */
+  /** {@code reads} makes the call that reads the value, given the known version. Its stage completes on a thread that may block. */
   Watch(
       Watches node,
       String child,
-      Function<String, PendingCall> reads,
+      Function<String, CompletionStage<?>> reads,
       Duration timeout,
       Observer observer) {
     this.node = node;
@@ -69,7 +70,8 @@ final class Watch implements Flow.Subscription {
     this.child = child;
     this.reads = reads;
     this.timeout = timeout;
-    this.deadline = now() + CallOptions.nanos(timeout);
+    this.deadline =
+        now() + TimeUnit.NANOSECONDS.convert(timeout); // may overflow, so only differences count
     this.observer = observer;
   }
 
@@ -82,7 +84,7 @@ final class Watch implements Flow.Subscription {
   }
 
   private long now() {
-    return node.local.clock().getAsLong();
+    return node.clock.getAsLong();
   }
 
   /** Begins to serve the demand; throws as {@link Watches#add}. */
@@ -164,22 +166,18 @@ final class Watch implements Flow.Subscription {
       return;
     }
     try {
-      PendingCall call = reads.apply(version().text());
-      node.outgoing.add(call);
-      var unused = call.outcome().thenAcceptAsync(this::onRead, node.callbacks);
+      var unused = reads.apply(version().text()).whenComplete(this::onRead);
     } catch (RuntimeException refused) {
       onFailure(refused);
     }
   }
 
-  private void onRead(Outcome outcome) {
-    VersionedValue read;
-    try {
-      read = VersionedValue.ofReply(requireNonNull(outcome.get()));
-    } catch (Throwable failed) {
-      onFailure(failed);
+  private void onRead(@Nullable Object result, @Nullable Throwable failure) {
+    if (failure != null) {
+      onFailure(failure);
       return;
     }
+    VersionedValue read = VersionedValue.ofReply(requireNonNull(result));
     lastFailure = null;
     Object value = read.value();
     if (accept(read.version(), value)) {

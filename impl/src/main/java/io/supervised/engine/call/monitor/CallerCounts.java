@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.monitor;
 
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
@@ -24,7 +24,7 @@ public final class CallerCounts {
 
   private record Sample(long time, Totals totals) {}
 
-  void recordOutcome(String child, @Nullable Throwable failure) {
+  public void recordOutcome(String child, @Nullable Throwable failure) {
     if (child.isEmpty() || Character.isISOControl(child.charAt(0))) {
       return; // a request between nodes, such as one for a report
     }

@@ -1,9 +1,9 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.NotExecutedException;
-import io.supervised.engine.call.CallerCounts.Totals;
+import io.supervised.engine.call.monitor.CallerCounts.Totals;
 import io.supervised.engine.segment.RegistrarNames;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

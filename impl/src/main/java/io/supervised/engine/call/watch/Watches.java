@@ -1,8 +1,11 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.watch;
 
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.call.CallFrame.Interest;
-import io.supervised.engine.call.CallFrame.Notice;
+import io.supervised.engine.call.frame.CallFrame;
+import io.supervised.engine.call.frame.CallFrame.Interest;
+import io.supervised.engine.call.frame.CallFrame.Notice;
+import io.supervised.engine.call.location.ChildLocations;
+import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
@@ -10,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,30 +27,29 @@ public final class Watches {
   static final int MAX_WATCHES = 100_000;
 
   final ChildLocations cluster;
-  final LocalCallContext local;
-  final OutgoingCalls outgoing;
+  final LongSupplier clock;
   final Scheduler scheduler;
   final Executor callbacks;
-  private final PeerSessions sessions;
+  private final BiPredicate<NodeId, CallFrame> peers;
   private final WatchedChildren watched;
   private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
   private final AtomicLong ids = new AtomicLong();
   private boolean closed;
 
-  Watches(
+  /** {@code peers} sends a frame to another node, and returns false if it was certainly not sent. */
+  public Watches(
       ChildLocations cluster,
-      LocalCallContext local,
-      OutgoingCalls outgoing,
-      PeerSessions sessions,
+      LocalChildren children,
+      LongSupplier clock,
+      BiPredicate<NodeId, CallFrame> peers,
       Scheduler scheduler,
       Executor callbacks) {
     this.cluster = cluster;
-    this.local = local;
-    this.outgoing = outgoing;
-    this.sessions = sessions;
+    this.clock = clock;
+    this.peers = peers;
     this.scheduler = scheduler;
     this.callbacks = callbacks;
-    this.watched = new WatchedChildren(cluster, local, callbacks, this::send);
+    this.watched = new WatchedChildren(cluster, children, clock, callbacks, this::send);
   }
 
   long nextId() {
@@ -72,11 +76,11 @@ public final class Watches {
       receive(cluster.self(), frame);
       return true;
     }
-    return to != null && sessions.send(to, frame);
+    return to != null && peers.test(to, frame);
   }
 
   /** Does not block. */
-  void receive(NodeId from, CallFrame frame) {
+  public void receive(NodeId from, CallFrame frame) {
     if (frame instanceof Interest interest) {
       watched.onInterest(from, interest);
     } else if (frame instanceof Notice notice) {
@@ -87,7 +91,7 @@ public final class Watches {
     }
   }
 
-  /** As {@link WatchedChildren#onWritten}. */
+  /** Called after each write of a child's state or entry. Does not block. */
   public void onWritten(String child) {
     watched.onWritten(child);
   }
@@ -103,7 +107,7 @@ public final class Watches {
     watched.expire();
   }
 
-  void close() {
+  public void close() {
     synchronized (this) {
       closed = true;
     }

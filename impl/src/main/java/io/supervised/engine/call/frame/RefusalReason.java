@@ -1,9 +1,9 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.frame;
 
 import io.supervised.engine.child.mailbox.Refusal;
 
 /** The reason why a node did not run a call. */
-enum RefusalReason {
+public enum RefusalReason {
 
   /** The child is not running on the node; it may be running elsewhere, or start soon. */
   NOT_HERE(1, true),
@@ -70,11 +70,11 @@ enum RefusalReason {
   }
 
   /** Whether the refusal is temporary, so that the call is retried. */
-  boolean isTemporary() {
+  public boolean isTemporary() {
     return temporary;
   }
 
-  static RefusalReason of(Refusal refusal) {
+  public static RefusalReason of(Refusal refusal) {
     return switch (refusal) {
       case NOT_HERE -> NOT_HERE;
       case NO_SUCH_CHILD -> NO_SUCH_CHILD;

@@ -1,10 +1,10 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.frame;
 
 import io.supervised.engine.core.member.NodeId;
 import java.util.List;
 
 /** A message of the call protocol between nodes. */
-sealed interface CallFrame {
+public sealed interface CallFrame {
 
   /**
    * Requests a call.
@@ -13,7 +13,7 @@ sealed interface CallFrame {
    * @param method by {@link io.supervised.engine.base.stub.MethodTable#key}
    * @param deadline by the monotonic clock of the host, in nanoseconds; never later than the caller's
    * @param chain the children that wait for this call, outermost first
-   * @param context as in {@link ContextPropagation}
+   * @param context as in {@code ContextPropagation}
    */
   record Request(
       CallId id,
@@ -102,7 +102,7 @@ sealed interface CallFrame {
   @SuppressWarnings("ArrayRecordComponent") // frames are never compared
   record Bytes(byte[] array, int offset, int length) {
 
-    static Bytes of(byte[] array) {
+    public static Bytes of(byte[] array) {
       return new Bytes(array, 0, array.length);
     }
   }

@@ -1,7 +1,8 @@
-package io.supervised.engine.codec.mapping;
+package io.supervised.engine.codec.json;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.codec.mapping.StoredScalars;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -196,7 +197,7 @@ public final class TreeChanges {
   }
 
   private static String describe(@Nullable Object value, boolean withClass) {
-    Object scalar = value == ABSENT ? null : JsonWriter.scalar(value);
+    Object scalar = value == ABSENT ? null : StoredScalars.scalar(value);
     if (scalar == null) {
       return value == ABSENT ? "" : className(value);
     }

@@ -1,0 +1,5 @@
+/** Implements {@code await} and {@code watch}: a {@code Watch} repeats a read when the {@code WatchedChildren} of the holder report a change. */
+@NullMarked
+package io.supervised.engine.call.watch;
+
+import org.jspecify.annotations.NullMarked;
