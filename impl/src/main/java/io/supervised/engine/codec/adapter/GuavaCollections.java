@@ -1,5 +1,7 @@
 package io.supervised.engine.codec.adapter;
 
+import static io.supervised.engine.codec.adapter.GenericForms.FORMS;
+
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,14 +38,12 @@ final class GuavaCollections {
   private @Nullable Adapter adapter() {
     return switch (type.getSimpleName()) {
       case "ImmutableCollection" ->
-        copied(
-            GenericForms.LIST, sibling("ImmutableList"), Collection.class, GuavaCollections::list);
-      case "ImmutableList" ->
-        copied(GenericForms.LIST, type, Collection.class, GuavaCollections::list);
+        copied(FORMS.list, sibling("ImmutableList"), Collection.class, GuavaCollections::list);
+      case "ImmutableList" -> copied(FORMS.list, type, Collection.class, GuavaCollections::list);
       case "ImmutableSet" ->
-        copied(GenericForms.SET, type, Collection.class, set -> new LinkedHashSet<>((Set<?>) set));
+        copied(FORMS.set, type, Collection.class, set -> new LinkedHashSet<>((Set<?>) set));
       case "ImmutableMap", "ImmutableBiMap" ->
-        copied(GenericForms.MAP, type, Map.class, map -> new LinkedHashMap<>((Map<?, ?>) map));
+        copied(FORMS.map, type, Map.class, map -> new LinkedHashMap<>((Map<?, ?>) map));
       case "ImmutableSortedSet" -> sortedSet();
       case "ImmutableSortedMap" -> sortedMap();
       case "ImmutableMultiset" -> multiset(false);
@@ -71,7 +71,7 @@ final class GuavaCollections {
   private Adapter sortedSet() {
     return Adapter.builtIn(
         type,
-        GenericForms.SORTED_SET,
+        FORMS.sortedSet,
         value -> {
           SortedSet<?> set = (SortedSet<?>) value;
           SortedSet<Object> form = new TreeSet<>(standard(set.comparator()));
@@ -84,7 +84,7 @@ final class GuavaCollections {
   private Adapter sortedMap() {
     return Adapter.builtIn(
         type,
-        GenericForms.SORTED_MAP,
+        FORMS.sortedMap,
         value -> {
           SortedMap<?, ?> map = (SortedMap<?, ?>) value;
           SortedMap<Object, Object> form = new TreeMap<>(standard(map.comparator()));
@@ -117,7 +117,7 @@ final class GuavaCollections {
     LibraryMethod build = ofResult(builder, "build");
     return Adapter.builtIn(
         type,
-        sorted ? GenericForms.SORTED_COUNTS : GenericForms.COUNTS,
+        sorted ? FORMS.sortedCounts : FORMS.counts,
         multiset -> {
           Set<?> distinct = (Set<?>) elements.call(multiset);
           Map<Object, Object> counts = sorted
@@ -143,7 +143,7 @@ final class GuavaCollections {
     LibraryMethod build = ofResult(builder, "build");
     return Adapter.builtIn(
         type,
-        GenericForms.MULTIMAP,
+        FORMS.multimap,
         multimap -> withValues(asMap.call(multimap), GuavaCollections::list),
         form -> {
           Object target = builder.callStatic();
@@ -159,7 +159,7 @@ final class GuavaCollections {
     LibraryMethod build = ofResult(builder, "build");
     return Adapter.builtIn(
         type,
-        GenericForms.TABLE,
+        FORMS.table,
         table -> withValues(rows.call(table), row -> new LinkedHashMap<>((Map<?, ?>) row)),
         form -> {
           Object target = builder.callStatic();

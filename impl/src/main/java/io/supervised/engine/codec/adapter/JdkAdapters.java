@@ -1,5 +1,6 @@
 package io.supervised.engine.codec.adapter;
 
+import static io.supervised.engine.codec.adapter.GenericForms.FORMS;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.ByteBuffer;
@@ -43,7 +44,7 @@ final class JdkAdapters {
   private static Adapter entry(Class<?> type, Function<Map.Entry<?, ?>, Object> copy) {
     return Adapter.builtIn(
         type,
-        GenericForms.MAP,
+        FORMS.map,
         value -> Collections.singletonMap(
             ((Map.Entry<?, ?>) value).getKey(), ((Map.Entry<?, ?>) value).getValue()),
         form -> copy.apply(onlyEntry((Map<?, ?>) form)));
