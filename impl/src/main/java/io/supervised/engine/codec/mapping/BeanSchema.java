@@ -35,7 +35,7 @@ public final class BeanSchema {
   /** Not a {@code ClassValue}, through which a JDK class would retain the application's class loader. */
   private final Map<Class<?>, ClassModel> models = new ConcurrentHashMap<>();
 
-  private final Map<TreeBinder.PlanKey, TreeBinder.Plan> ownPlans = new ConcurrentHashMap<>();
+  private final Map<ObjectBinder.PlanKey, ObjectBinder.Plan> ownPlans = new ConcurrentHashMap<>();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   public BeanSchema(Class<?> bean, Shape root, List<DeclaredType> types) {
@@ -109,7 +109,7 @@ public final class BeanSchema {
   }
 
   /** The plans for reading what this release has just written. */
-  Map<TreeBinder.PlanKey, TreeBinder.Plan> ownPlans() {
+  Map<ObjectBinder.PlanKey, ObjectBinder.Plan> ownPlans() {
     return ownPlans;
   }
 

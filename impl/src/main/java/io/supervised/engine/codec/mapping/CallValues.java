@@ -26,7 +26,7 @@ public final class CallValues implements FieldFormat {
   private final BeanSchema schema = BeanSchema.ofCalls();
   private final StateSerialization serialization;
   private final Map<List<String>, Shape> roots = new ConcurrentHashMap<>();
-  private final Map<TreeBinder.PlanKey, TreeBinder.Plan> plans = new ConcurrentHashMap<>();
+  private final Map<ObjectBinder.PlanKey, ObjectBinder.Plan> plans = new ConcurrentHashMap<>();
 
   public CallValues(StateSerialization serialization) {
     this.serialization = serialization;
