@@ -10,6 +10,7 @@ import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the outcomes of calls that fail or stay on this node: the results and exceptions that callers receive. */
@@ -26,8 +27,13 @@ final class CallOutcomes {
   }
 
   static Outcome thrown(Throwable thrown) {
+    return failure(() -> thrown);
+  }
+
+  /** The thread that evaluates the outcome creates the exception, so that its stack trace shows the call site. */
+  private static Outcome failure(Supplier<Throwable> exception) {
     return () -> {
-      throw thrown;
+      throw exception.get();
     };
   }
 
@@ -77,42 +83,35 @@ final class CallOutcomes {
   }
 
   Outcome unsendable(String child, String reason, String type, String path) {
-    return () -> {
-      throw new SerializationException(CallLog.LOG.unsendable(child, reason), type, path);
-    };
+    return failure(
+        () -> new SerializationException(CallLog.LOG.unsendable(child, reason), type, path));
   }
 
   Outcome abandoned(PendingCall call) {
-    return () -> {
-      throw CallLog.LOG.abandoned(call.child());
-    };
+    return failure(() -> CallLog.LOG.abandoned(call.child()));
   }
 
   Outcome refused(PendingCall call, NodeId by, RefusalReason reason, String detail) {
     String child = call.child();
     String node = cluster.nameOf(by);
-    return () -> {
-      throw switch (reason) {
-        case OVERLOADED -> CallLog.LOG.mailboxFull(child, node);
-        case EXPIRED -> CallLog.LOG.notStarted(child, node, timeout(call));
-        case NO_STORE -> CallLog.LOG.storeUnavailable(node);
-        case NO_REPLICA -> CallLog.LOG.noReplica(node);
-        case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
-        case GIVEN_UP -> CallLog.LOG.givenUp(child, detail);
-        case CYCLE -> CallLog.LOG.cycle(child, detail);
-        case WRONG_TYPE -> CallLog.LOG.wrongType(child, detail);
-        case UNREADABLE -> CallLog.LOG.unreadable(child, node, detail);
-        case UNKNOWN_KIND, UNKNOWN -> CallLog.LOG.incompatibleVersion(child, node, detail);
-        case NOT_HERE, NO_LEASE, ELSEWHERE -> new IllegalStateException(reason + " is tried again");
-      };
-    };
+    return failure(() -> switch (reason) {
+      case OVERLOADED -> CallLog.LOG.mailboxFull(child, node);
+      case EXPIRED -> CallLog.LOG.notStarted(child, node, timeout(call));
+      case NO_STORE -> CallLog.LOG.storeUnavailable(node);
+      case NO_REPLICA -> CallLog.LOG.noReplica(node);
+      case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
+      case GIVEN_UP -> CallLog.LOG.givenUp(child, detail);
+      case CYCLE -> CallLog.LOG.cycle(child, detail);
+      case WRONG_TYPE -> CallLog.LOG.wrongType(child, detail);
+      case UNREADABLE -> CallLog.LOG.unreadable(child, node, detail);
+      case UNKNOWN_KIND, UNKNOWN -> CallLog.LOG.incompatibleVersion(child, node, detail);
+      case NOT_HERE, NO_LEASE, ELSEWHERE -> new IllegalStateException(reason + " is tried again");
+    });
   }
 
   Outcome nodeLost(PendingCall call, NodeId host) {
     String node = cluster.nameOf(host);
-    return () -> {
-      throw CallLog.LOG.nodeLost(node, call.child());
-    };
+    return failure(() -> CallLog.LOG.nodeLost(node, call.child()));
   }
 
   /**
@@ -122,17 +121,13 @@ final class CallOutcomes {
   Outcome timedOut(PendingCall call, @Nullable NodeId host) {
     Optional<StartFailure> failure = call.startFailure();
     if (host == null && failure.isPresent()) {
-      return () -> {
-        throw CallLog.LOG.startFailed(call.child(), failure.get().cause());
-      };
+      return failure(() -> CallLog.LOG.startFailed(call.child(), failure.get().cause()));
     }
     Duration timeout = timeout(call);
     String node = host == null ? "" : cluster.nameOf(host);
-    return () -> {
-      throw host == null
-          ? CallLog.LOG.notAccepted(call.child(), timeout)
-          : CallLog.LOG.noAnswer(call.child(), node, timeout);
-    };
+    return failure(() -> host == null
+        ? CallLog.LOG.notAccepted(call.child(), timeout)
+        : CallLog.LOG.noAnswer(call.child(), node, timeout));
   }
 
   private static Duration timeout(PendingCall call) {
@@ -140,26 +135,18 @@ final class CallOutcomes {
   }
 
   Outcome cycle(PendingCall call, String cycle) {
-    return () -> {
-      throw CallLog.LOG.cycle(call.child(), cycle);
-    };
+    return failure(() -> CallLog.LOG.cycle(call.child(), cycle));
   }
 
   Outcome quorumLost(PendingCall call) {
-    return () -> {
-      throw CallLog.LOG.quorumLost(call.child());
-    };
+    return failure(() -> CallLog.LOG.quorumLost(call.child()));
   }
 
   Outcome leaving(PendingCall call) {
-    return () -> {
-      throw CallLog.LOG.leaving(call.child());
-    };
+    return failure(() -> CallLog.LOG.leaving(call.child()));
   }
 
   Outcome leftWaiting(PendingCall call) {
-    return () -> {
-      throw CallLog.LOG.leftWaiting(call.child());
-    };
+    return failure(() -> CallLog.LOG.leftWaiting(call.child()));
   }
 }

@@ -78,8 +78,7 @@ public final class FrameCodec {
   private static void write(WireOutput out, CallFrame frame) {
     if (frame instanceof Request request) {
       boolean plain = request.context().isEmpty();
-      out.writeByte(plain ? REQUEST : REQUEST_WITH_CONTEXT);
-      write(out, request.id());
+      write(out, plain ? REQUEST : REQUEST_WITH_CONTEXT, request.id());
       out.writeText(request.child());
       out.writeLong(request.type());
       out.writeLong(request.method());
@@ -90,22 +89,18 @@ public final class FrameCodec {
         write(out, request.context());
       }
     } else if (frame instanceof Returned returned) {
-      out.writeByte(RETURNED);
-      write(out, returned.id());
+      write(out, RETURNED, returned.id());
       write(out, returned.result());
     } else if (frame instanceof Threw threw) {
-      out.writeByte(THREW);
-      write(out, threw.id());
+      write(out, THREW, threw.id());
       write(out, threw.thrown());
     } else if (frame instanceof Unsendable unsendable) {
-      out.writeByte(UNSENDABLE);
-      write(out, unsendable.id());
+      write(out, UNSENDABLE, unsendable.id());
       out.writeText(unsendable.message());
       out.writeText(unsendable.type());
       out.writeText(unsendable.path());
     } else if (frame instanceof Refused refused) {
-      out.writeByte(REFUSED);
-      write(out, refused.id());
+      write(out, REFUSED, refused.id());
       out.writeByte(refused.reason().code());
       out.writeText(refused.detail());
     } else if (frame instanceof Settled settled) {
@@ -115,42 +110,41 @@ public final class FrameCodec {
       out.writeByte(BEACON);
       out.writeBoolean(beacon.replyRequested());
     } else if (frame instanceof Abandoned abandoned) {
-      out.writeByte(ABANDONED);
-      write(out, abandoned.id());
+      write(out, ABANDONED, abandoned.id());
     } else if (frame instanceof Leaving) {
       out.writeByte(LEAVING);
     } else if (frame instanceof LeavingNoted) {
       out.writeByte(LEAVING_NOTED);
     } else if (frame instanceof Probe probe) {
-      out.writeByte(PROBE);
-      write(out, CallId.NONE);
+      write(out, PROBE, CallId.NONE);
       out.writeUuid(probe.origin().incarnation());
       out.writeLong(probe.number());
       write(out, probe.path());
       write(out, probe.call());
     } else if (frame instanceof Deadlocked deadlocked) {
-      out.writeByte(DEADLOCKED);
-      write(out, CallId.NONE);
+      write(out, DEADLOCKED, CallId.NONE);
       write(out, deadlocked.call());
       out.writeText(deadlocked.cycle());
     } else if (frame instanceof Past history) {
-      out.writeByte(HISTORY);
-      write(out, CallId.NONE);
+      write(out, HISTORY, CallId.NONE);
       out.writeBoolean(history.complete());
       out.writeBoolean(history.replyRequested());
       write(out, history.events());
     } else if (frame instanceof Interest interest) {
-      out.writeByte(INTEREST);
-      write(out, CallId.NONE);
+      write(out, INTEREST, CallId.NONE);
       out.writeLong(interest.watch());
       out.writeText(interest.child());
       out.writeText(interest.known());
     } else if (frame instanceof Notice notice) {
-      out.writeByte(NOTICE);
-      write(out, CallId.NONE);
+      write(out, NOTICE, CallId.NONE);
       out.writeLong(notice.watch());
       out.writeBoolean(notice.changed());
     }
+  }
+
+  private static void write(WireOutput out, int kind, CallId id) {
+    out.writeByte(kind);
+    write(out, id);
   }
 
   private static void write(WireOutput out, CallId id) {
@@ -201,27 +195,7 @@ public final class FrameCodec {
       case ABANDONED -> new Abandoned(call(in));
       case LEAVING -> new Leaving();
       case LEAVING_NOTED -> new LeavingNoted();
-      case PROBE -> {
-        call(in);
-        yield new Probe(id(in), in.readLong(), texts(in), call(in));
-      }
-      case DEADLOCKED -> {
-        call(in);
-        yield new Deadlocked(call(in), in.readText());
-      }
-      case HISTORY -> {
-        call(in);
-        yield new Past(in.readBoolean(), in.readBoolean(), texts(in));
-      }
-      case INTEREST -> {
-        call(in);
-        yield new Interest(in.readLong(), in.readText(), in.readText());
-      }
-      case NOTICE -> {
-        call(in);
-        yield new Notice(in.readLong(), in.readBoolean());
-      }
-      default -> unknown(kind, in);
+      default -> refusable(kind, in);
     };
   }
 
@@ -237,13 +211,22 @@ public final class FrameCodec {
         withContext ? texts(in) : List.of());
   }
 
-  private static UnknownRequest unknown(int kind, WireInput in) throws IOException {
+  private static CallFrame refusable(int kind, WireInput in) throws IOException {
     if (kind < FIRST_REFUSABLE_KIND) {
       throw new IOException("its kind is " + kind);
     }
-    UnknownRequest request = new UnknownRequest(call(in), kind);
-    in.skip(in.remaining());
-    return request;
+    CallId id = call(in);
+    return switch (kind) {
+      case PROBE -> new Probe(id(in), in.readLong(), texts(in), call(in));
+      case DEADLOCKED -> new Deadlocked(call(in), in.readText());
+      case HISTORY -> new Past(in.readBoolean(), in.readBoolean(), texts(in));
+      case INTEREST -> new Interest(in.readLong(), in.readText(), in.readText());
+      case NOTICE -> new Notice(in.readLong(), in.readBoolean());
+      default -> {
+        in.skip(in.remaining());
+        yield new UnknownRequest(id, kind);
+      }
+    };
   }
 
   private static Refused refused(WireInput in) throws IOException {
