@@ -7,21 +7,6 @@ import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
 import io.supervised.engine.call.frame.CallFrame;
-import io.supervised.engine.call.frame.CallFrame.Abandoned;
-import io.supervised.engine.call.frame.CallFrame.Beacon;
-import io.supervised.engine.call.frame.CallFrame.Bytes;
-import io.supervised.engine.call.frame.CallFrame.Deadlocked;
-import io.supervised.engine.call.frame.CallFrame.Leaving;
-import io.supervised.engine.call.frame.CallFrame.LeavingNoted;
-import io.supervised.engine.call.frame.CallFrame.Past;
-import io.supervised.engine.call.frame.CallFrame.Probe;
-import io.supervised.engine.call.frame.CallFrame.Refused;
-import io.supervised.engine.call.frame.CallFrame.Request;
-import io.supervised.engine.call.frame.CallFrame.Returned;
-import io.supervised.engine.call.frame.CallFrame.Settled;
-import io.supervised.engine.call.frame.CallFrame.Threw;
-import io.supervised.engine.call.frame.CallFrame.UnknownRequest;
-import io.supervised.engine.call.frame.CallFrame.Unsendable;
 import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.call.frame.Envelope;
 import io.supervised.engine.call.frame.FrameCodec;
@@ -59,6 +44,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private final CallOutcomes outcomes;
   private final PeerSessions sessions;
   private final IncomingCalls incoming;
+  private final CallStreams streams;
   private final OutgoingCalls outgoing;
   private final DeadlockDetector deadlocks;
   private final Watches watches;
@@ -99,10 +85,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     LocalCallContext local =
         new LocalCallContext(children, chains, codec, clock, options.propagation());
     this.incoming = new IncomingCalls(cluster, local, scheduler);
+    this.streams = new CallStreams(cluster, sessions, incoming, outcomes);
     this.outgoing = new OutgoingCalls(
         cluster,
-        sessions,
-        incoming,
+        streams,
         outcomes,
         scheduler,
         new CallSweeper(scheduler, this::sweep),
@@ -112,8 +98,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         .host()
         .ifPresent(host -> host.deliveries()
             .sendThrough(new MessageTransport(local, outgoing, options.deadline(), callbacks)));
-    this.deadlocks =
-        new DeadlockDetector(cluster, chains, sessions, incoming, outgoing, outcomes, clock);
+    this.deadlocks = new DeadlockDetector(
+        cluster, chains, sessions, incoming, streams, outgoing, outcomes, clock);
     this.watches = new Watches(cluster, children, clock, sessions::send, scheduler, callbacks);
     this.router = new CallRouter(
         cluster,
@@ -154,7 +140,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
    */
   public void sendHistory(
       NodeId to, boolean complete, boolean replyRequested, List<String> events) {
-    sessions.send(to, new Past(complete, replyRequested, events));
+    sessions.send(to, new CallFrame.Past(complete, replyRequested, events));
   }
 
   public CallRouter router() {
@@ -236,46 +222,46 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private void dispatch(Session session, Envelope envelope) {
     CallFrame frame = envelope.frame();
     NodeId from = envelope.from();
-    if (frame instanceof Request request) {
+    if (frame instanceof CallFrame.Request request) {
       dispatch(session, request);
-    } else if (frame instanceof UnknownRequest request) {
+    } else if (frame instanceof CallFrame.UnknownRequest request) {
       new RemoteReply(session, codec, request.id())
           .refused(RefusalReason.UNKNOWN_KIND, Integer.toString(request.kind()));
-    } else if (frame instanceof Returned returned) {
-      outgoing.answered(returned.id(), call -> call.returned(returned.result()));
-    } else if (frame instanceof Threw threw) {
-      outgoing.answered(threw.id(), call -> outcomes.threw(call.child(), threw.thrown(), from));
-    } else if (frame instanceof Unsendable unsendable) {
-      outgoing.answered(
+    } else if (frame instanceof CallFrame.Returned returned) {
+      streams.answered(returned.id(), call -> call.returned(returned.result()));
+    } else if (frame instanceof CallFrame.Threw threw) {
+      streams.answered(threw.id(), call -> outcomes.threw(call.child(), threw.thrown(), from));
+    } else if (frame instanceof CallFrame.Unsendable unsendable) {
+      streams.answered(
           unsendable.id(),
           call -> outcomes.unsendable(
               call.child(), unsendable.message(), unsendable.type(), unsendable.path()));
-    } else if (frame instanceof Refused refused) {
+    } else if (frame instanceof CallFrame.Refused refused) {
       onRefused(from, refused);
-    } else if (frame instanceof Abandoned abandoned) {
-      outgoing.abandoned(abandoned.id());
-    } else if (frame instanceof Leaving) {
+    } else if (frame instanceof CallFrame.Abandoned abandoned) {
+      streams.abandoned(abandoned.id());
+    } else if (frame instanceof CallFrame.Leaving) {
       outgoing.onNodeLeft(from);
-      session.send(new LeavingNoted());
-    } else if (frame instanceof LeavingNoted) {
+      session.send(new CallFrame.LeavingNoted());
+    } else if (frame instanceof CallFrame.LeavingNoted) {
       leaveNotice.onAcknowledged(from);
-    } else if (frame instanceof Probe probe) {
+    } else if (frame instanceof CallFrame.Probe probe) {
       deadlocks.onProbe(from, probe);
-    } else if (frame instanceof Deadlocked deadlocked) {
+    } else if (frame instanceof CallFrame.Deadlocked deadlocked) {
       incoming.onDeadlocked(from, deadlocked.call(), deadlocked.cycle());
-    } else if (frame instanceof Settled settled) {
+    } else if (frame instanceof CallFrame.Settled settled) {
       incoming.onSettled(from, settled.stream());
 
-    } else if (frame instanceof Past history) {
+    } else if (frame instanceof CallFrame.Past history) {
       historyReceiver.receive(from, history.complete(), history.replyRequested(), history.events());
-    } else if (frame instanceof Beacon beacon) {
+    } else if (frame instanceof CallFrame.Beacon beacon) {
       onBeacon(session, beacon);
     } else {
       watches.receive(from, frame);
     }
   }
 
-  private void dispatch(Session session, Request request) {
+  private void dispatch(Session session, CallFrame.Request request) {
     RemoteReply reply = new RemoteReply(session, codec, request.id());
     if (!session.self().equals(cluster.self())) {
       reply.refused(RefusalReason.NOT_HERE, ""); // addressed to an earlier incarnation
@@ -297,20 +283,20 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         reply);
   }
 
-  private void onRefused(NodeId by, Refused refused) {
+  private void onRefused(NodeId by, CallFrame.Refused refused) {
     boolean absent = refused.reason() == RefusalReason.NO_SUCH_CHILD;
     if (refused.reason().isTemporary() || (absent && startsOnDemand(refused))) {
       if (refused.reason() == RefusalReason.ELSEWHERE) {
-        outgoing
+        streams
             .childOf(refused.id())
             .ifPresent(child -> cluster.recordLocation(child, refused.detail()));
       }
-      outgoing.refused(by, refused.id(), refused.detail());
+      streams.refused(by, refused.id(), refused.detail());
     } else {
       if (absent) {
-        outgoing.childOf(refused.id()).ifPresent(cluster::forgetLocation);
+        streams.childOf(refused.id()).ifPresent(cluster::forgetLocation);
       }
-      outgoing.answered(
+      streams.answered(
           refused.id(), call -> outcomes.refused(call, by, refused.reason(), refused.detail()));
     }
   }
@@ -319,8 +305,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
    * Whether this node starts the child on demand. The node responsible for the name may lack a bean that this node has.
    * A refusal from the mailbox is final: the entity has been started, but this call does not create it.
    */
-  private boolean startsOnDemand(Refused refused) {
-    PendingCall call = outgoing.find(refused.id());
+  private boolean startsOnDemand(CallFrame.Refused refused) {
+    PendingCall call = streams.find(refused.id());
     return call != null
         && !IncomingCalls.FROM_MAILBOX.equals(refused.detail())
         && CallRouter.mayCreate(call.context())
@@ -331,9 +317,9 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
                 .mayStart(call.plan().type(), call.plan().key(), call.context()));
   }
 
-  private void onBeacon(Session session, Beacon beacon) {
+  private void onBeacon(Session session, CallFrame.Beacon beacon) {
     if (beacon.replyRequested()) {
-      session.send(new Beacon(false));
+      session.send(new CallFrame.Beacon(false));
     } else {
       outgoing.retry(); // calls may be waiting for the peer's clock reading
     }
@@ -356,26 +342,27 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
     private CallFrame frame(@Nullable Object value) {
       try {
-        return new Returned(id, Bytes.of(codec.encode(new Object[] {value}, "result")));
+        return new CallFrame.Returned(
+            id, CallFrame.Bytes.of(codec.encode(new Object[] {value}, "result")));
       } catch (SerializationException failure) {
-        return new Unsendable(
+        return new CallFrame.Unsendable(
             id, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
       }
     }
 
     @Override
     public void threw(Throwable thrown) {
-      send(new Threw(id, Bytes.of(codec.encodeThrown(thrown))));
+      send(new CallFrame.Threw(id, CallFrame.Bytes.of(codec.encodeThrown(thrown))));
     }
 
     @Override
     public void abandoned() {
-      send(new Abandoned(id));
+      send(new CallFrame.Abandoned(id));
     }
 
     @Override
     public void refused(RefusalReason reason, String detail) {
-      send(new Refused(id, reason, detail));
+      send(new CallFrame.Refused(id, reason, detail));
     }
 
     /** Drops a reply that cannot be sent, as if it were lost in transit. */
@@ -407,7 +394,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
           .filter(Objects::nonNull)
           .toList();
       others.forEach(other -> unacknowledged.add(other.peer()));
-      others.forEach(other -> other.send(new Leaving()));
+      others.forEach(other -> other.send(new CallFrame.Leaving()));
       completeIfAcknowledged();
       return acknowledged;
     }

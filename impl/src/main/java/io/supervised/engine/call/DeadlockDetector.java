@@ -29,6 +29,7 @@ final class DeadlockDetector {
   private final CallChains chains;
   private final PeerSessions sessions;
   private final IncomingCalls incoming;
+  private final CallStreams streams;
   private final OutgoingCalls outgoing;
   private final CallOutcomes outcomes;
   private final LongSupplier clock;
@@ -40,6 +41,7 @@ final class DeadlockDetector {
       CallChains chains,
       PeerSessions sessions,
       IncomingCalls incoming,
+      CallStreams streams,
       OutgoingCalls outgoing,
       CallOutcomes outcomes,
       LongSupplier clock) {
@@ -47,6 +49,7 @@ final class DeadlockDetector {
     this.chains = chains;
     this.sessions = sessions;
     this.incoming = incoming;
+    this.streams = streams;
     this.outgoing = outgoing;
     this.outcomes = outcomes;
     this.clock = clock;
@@ -99,7 +102,7 @@ final class DeadlockDetector {
 
   private void follow(PendingCall call, NodeId origin, long number, List<String> path) {
     Transmission transmission = call.transmission();
-    NodeId host = transmission == null ? outgoing.hostOf(call.child()) : transmission.host();
+    NodeId host = transmission == null ? streams.hostOf(call.child()) : transmission.host();
     if (host == null || call.outcome().isDone()) {
       return;
     }

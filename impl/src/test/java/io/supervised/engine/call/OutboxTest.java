@@ -40,13 +40,24 @@ class OutboxTest {
       References.NONE);
 
   private final RecordingTransport transport = new RecordingTransport();
-  private final OutgoingCalls outbox = connect();
+  private final FixedCluster cluster =
+      new FixedCluster(SELF, List.of(SELF, HOST), Map.of("child", HOST));
+  private final CallOutcomes outcomes = new CallOutcomes(CODEC, cluster);
+  private final CallStreams streams = connect();
+  private final OutgoingCalls outbox = new OutgoingCalls(
+      cluster,
+      streams,
+      outcomes,
+      transport::schedule,
+      new CallSweeper(transport::schedule, () -> false),
+      100,
+      () -> 0);
 
   @Test
   void after_a_refusal_one_call_probes_and_the_others_follow_its_reply() {
     makeRefused("first", "second");
     assertThat(transport.takeSent()).containsExactly("first");
-    outbox.answered(transport.last(), call -> () -> "done");
+    streams.answered(transport.last(), call -> () -> "done");
     assertThat(transport.takeSent()).containsExactly("second");
   }
 
@@ -104,7 +115,7 @@ class OutboxTest {
     assertThat(call.outcome()).isNotDone();
 
     transport.passTime();
-    outbox.refused(HOST, transport.last(), new StartFailure(false, "1", "broken").text());
+    streams.refused(HOST, transport.last(), new StartFailure(false, "1", "broken").text());
     outbox.expire("child", HOUR + 1_000);
     assertThat(call.outcome()).isDone();
   }
@@ -125,27 +136,19 @@ class OutboxTest {
     assertThat(transport.takeSent()).containsExactly("next");
   }
 
-  private OutgoingCalls connect() {
-    FixedCluster cluster = new FixedCluster(SELF, List.of(SELF, HOST), Map.of("child", HOST));
+  private CallStreams connect() {
     PeerSessions sessions =
         new PeerSessions(cluster, to -> new SendQueue(transport, Runnable::run, to), () -> 0);
     var unused = sessions.onFrame(
         HOST.incarnation(), new Envelope(HOST, SELF, 1, 0, new CallFrame.Beacon(false)));
     LocalCallContext local = new LocalCallContext(
         child -> null, new CallChains(), CODEC, () -> 0, ContextPropagation.NONE);
-    return new OutgoingCalls(
-        cluster,
-        sessions,
-        new IncomingCalls(cluster, local, transport::schedule),
-        new CallOutcomes(CODEC, cluster),
-        transport::schedule,
-        new CallSweeper(transport::schedule, () -> false),
-        100,
-        () -> 0);
+    return new CallStreams(
+        cluster, sessions, new IncomingCalls(cluster, local, transport::schedule), outcomes);
   }
 
   private void refuse(CallId id) {
-    outbox.refused(HOST, id, "");
+    streams.refused(HOST, id, "");
   }
 
   private PendingCall addOneWay(String name) {

@@ -1,0 +1,398 @@
+package io.supervised.engine.call;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Scheduler;
+import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.child.StartFailure;
+import io.supervised.engine.core.member.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of this node to one child that are in flight, by their numbers. Thread-safe.
+ *
+ * <p>Calls are pipelined to one host as a stream. When the host refuses a call because the child is not there, it also
+ * refuses the rest of the stream. Once all calls of the stream are accounted for, the refused ones are resent to the
+ * current host as a new stream. Therefore no call overtakes another, and a call that may have run is resent only if the
+ * child can recognize the duplicate.
+ */
+final class CallOutbox {
+  private static final Backoff BACKOFF = new Backoff(1, 20);
+  private static final int PROBE_MILLIS = 50;
+
+  private final Shared shared;
+  private final String child;
+  private final NavigableMap<Long, PendingCall> waiting = new TreeMap<>();
+  private final NavigableMap<Long, PendingCall> sent = new TreeMap<>();
+  private @Nullable NodeId host; // of the stream, if there is one
+  private long stream;
+  private boolean broken;
+  private boolean probing; // one call at a time, until the host runs or keeps one
+  private boolean backingOff;
+  private boolean starting; // the child is about to run, so the sweep ends the backoff
+  private OptionalLong probedAt = OptionalLong.empty(); // while the probe has no timer
+  private long backoffMillis = BACKOFF.millis();
+  private boolean retired;
+  private Optional<StartFailure> startFailure = Optional.empty(); // as reported in this stream
+
+  /**
+   * What the outboxes of a node have in common. Most calls allocate an outbox, so it holds these in one field.
+   *
+   * @param outboxes by child; an outbox removes itself when it retires
+   * @param capacity the maximum number of calls in one outbox
+   */
+  record Shared(
+      Map<String, CallOutbox> outboxes,
+      CallStreams streams,
+      CallOutcomes outcomes,
+      Scheduler scheduler,
+      int capacity,
+      LongSupplier clock) {}
+
+  CallOutbox(String child, Shared shared) {
+    this.child = child;
+    this.shared = shared;
+  }
+
+  String child() {
+    return child;
+  }
+
+  /** Returns false if the outbox is retired, so that the call needs a new one. */
+  synchronized boolean add(PendingCall call) {
+    if (retired) {
+      return false;
+    } else if (waiting.size() + sent.size() >= shared.capacity) {
+      throw CallLog.LOG.tooManyInFlight(child, shared.capacity);
+    }
+    long number = shared.streams.nextNumber();
+    if (waiting.isEmpty() && prepareSend()) {
+      transmit(number, call);
+    } else {
+      waiting.put(number, call);
+    }
+    flush();
+    return true;
+  }
+
+  /** Retries the waiting calls after a change that may allow them to be sent. */
+  synchronized void retry() {
+    backingOff = false;
+    starting = false;
+    flush();
+  }
+
+  /** A start usually reports its end first, so a timer for each would wake a thread in vain. */
+  synchronized void retryIfStarting() {
+    if (starting) {
+      retry();
+    }
+  }
+
+  private void flush() {
+    assert Thread.holdsLock(this);
+    while (!waiting.isEmpty() && prepareSend()) {
+      Map.Entry<Long, PendingCall> next = waiting.pollFirstEntry();
+      transmit(next.getKey(), next.getValue());
+    }
+  }
+
+  /** Returns whether the next call may be sent now, and begins a stream for it if needed. */
+  private boolean prepareSend() {
+    if (broken || backingOff) {
+      return false;
+    } else if (probing && !sent.isEmpty()) {
+      limitProbe();
+      return false;
+    } else if (sent.isEmpty() && !beginStream()) {
+      backOff();
+      return false;
+    }
+    return true;
+  }
+
+  private void transmit(long number, PendingCall call) {
+    assert !retired && (waiting.isEmpty() || number < waiting.firstKey());
+    NodeId to = requireNonNull(host);
+    CallId id = new CallId(stream, number);
+    sent.put(number, call);
+    call.markSent(to, id);
+    if (!shared.streams.send(to, id, call, sent.size() > 1 || shared.outboxes.size() > 1)) {
+      sent.remove(number);
+      requeue(number, call);
+      backOff();
+    } else if (probing) {
+      probedAt = OptionalLong.of(shared.clock.getAsLong());
+    }
+  }
+
+  /** Only a probe for which another call waits needs a timer. */
+  private void limitProbe() {
+    if (probedAt.isPresent()) {
+      long age = TimeUnit.NANOSECONDS.toMillis(shared.clock.getAsLong() - probedAt.getAsLong());
+      CallId probe = new CallId(stream, sent.firstKey());
+      probedAt = OptionalLong.empty();
+      shared.scheduler.after(Math.max(0, PROBE_MILLIS - age), () -> endProbing(probe));
+    }
+  }
+
+  /**
+   * Ends probing if the call has not been refused yet: it may run for a long time, and may be waiting for later calls.
+   */
+  private synchronized void endProbing(CallId id) {
+    if (id.stream() == stream && sent.containsKey(id.number())) {
+      probing = false;
+      flush();
+    }
+  }
+
+  private void requeue(long number, PendingCall call) {
+    call.markUnsent();
+    waiting.put(number, call);
+  }
+
+  private boolean beginStream() {
+    NodeId next = shared.streams.hostOf(child);
+    if (next == null) {
+      return false;
+    }
+    if (!next.equals(host)) {
+      endStream();
+      host = next;
+      stream = shared.streams.begin(this);
+    }
+    return true;
+  }
+
+  private void endStream() {
+    if (host != null) {
+      host = null;
+      shared.streams.end(stream);
+    }
+  }
+
+  private void awaitStartOrBackOff() {
+    if (shared.streams.isAboutToRunHere(child)) {
+      starting = true;
+      backingOff = true;
+    } else {
+      backOff();
+    }
+  }
+
+  private void backOff() {
+    if (!backingOff) {
+      backingOff = true;
+      shared.scheduler.after(backoffMillis, this::retry);
+      backoffMillis = BACKOFF.following(backoffMillis);
+    }
+  }
+
+  /** A call that was sent and has not ended. */
+  synchronized @Nullable PendingCall find(CallId id) {
+    return id.stream() == stream ? sent.get(id.number()) : null;
+  }
+
+  /** Ends a call that the host has run or has refused permanently. */
+  void answered(CallId id, Function<PendingCall, Outcome> outcome) {
+    PendingCall call;
+    synchronized (this) {
+      call = id.stream() == stream ? sent.remove(id.number()) : null;
+      if (call != null) {
+        backoffMillis = BACKOFF.millis();
+        probing = false;
+        advanceStream();
+      }
+    }
+    if (call != null) {
+      call.complete(outcome.apply(call));
+    }
+  }
+
+  /** Ends the calls for which a start on demand has failed. */
+  private void endAfterFailedStart(NodeId refusing) {
+    Optional<StartFailure> failure = startFailure;
+    startFailure = Optional.empty();
+    List<PendingCall> failed = new ArrayList<>();
+    waiting
+        .values()
+        .removeIf(call -> call.failsAfterRefusal(refusing, failure) && failed.add(call));
+    if (!failed.isEmpty()) { // not under the lock
+      shared.scheduler.after(
+          0, () -> failed.forEach(call -> call.complete(shared.outcomes.timedOut(call, null))));
+    }
+  }
+
+  /**
+   * Requeues a call that the host has refused temporarily: the child may be elsewhere, or about to start there.
+   *
+   * @return false if the call belongs to an earlier stream
+   */
+  synchronized boolean refused(CallId id, String detail) {
+    if (id.stream() != stream || host == null) {
+      return false;
+    }
+    startFailure = StartFailure.parse(detail).or(() -> startFailure);
+    PendingCall call = sent.remove(id.number());
+    if (call != null) {
+      if (detail.equals(IncomingCalls.FROM_MAILBOX)) {
+        call.markAccepted();
+      }
+      requeue(id.number(), call);
+    }
+    broken = true;
+    advanceStream();
+    return true;
+  }
+
+  /** Sends a call again that may have run; false if it has no identity. */
+  synchronized boolean repeat(CallId id) {
+    PendingCall call = find(id);
+    return call != null && call.prepareRepeat() && refused(id, "");
+  }
+
+  /** Handles a node that runs no more calls: its unanswered calls are sent to the next host. */
+  synchronized void onNodeLeft(NodeId node) {
+    if (node.equals(host)) {
+      sent.forEach(this::requeue);
+      sent.clear();
+      broken = false;
+      probing = true;
+      endStream();
+      flush();
+    }
+  }
+
+  /** Handles the end of an incarnation: the calls sent to it may have run. */
+  void onNodeLost(NodeId node) {
+    List<PendingCall> calls;
+    synchronized (this) {
+      if (!node.equals(host)) {
+        return;
+      }
+      calls = new ArrayList<>();
+      sent.forEach((number, call) -> {
+        if (call.prepareRepeat()) {
+          requeue(number, call);
+        } else {
+          calls.add(call);
+        }
+      });
+      sent.clear();
+      broken = false;
+      endStream();
+      flush();
+      retireIfEmpty();
+    }
+    calls.forEach(call -> call.complete(shared.outcomes.nodeLost(call, node)));
+  }
+
+  /** Ends the calls whose deadline has expired. */
+  void expire(long now) {
+    List<Runnable> completions = new ArrayList<>();
+    synchronized (this) {
+      NodeId at = host;
+      expire(waiting, now, call -> shared.outcomes.timedOut(call, null), completions);
+      if (expire(sent, now, call -> shared.outcomes.timedOut(call, at), completions)) {
+        advanceStream();
+      }
+      retireIfEmpty();
+    }
+    completions.forEach(Runnable::run);
+  }
+
+  private boolean expire(
+      NavigableMap<Long, PendingCall> calls,
+      long now,
+      Function<PendingCall, Outcome> outcome,
+      List<Runnable> completions) {
+    return calls.values().removeIf(call -> {
+      boolean late = call.isExpired(now, broken);
+      if (late) {
+        completions.add(() -> call.complete(outcome.apply(call)));
+      }
+      return late;
+    });
+  }
+
+  synchronized boolean hasOneWayCalls() {
+    return Stream.concat(waiting.values().stream(), sent.values().stream())
+        .anyMatch(PendingCall::limitsDeliveryOnly);
+  }
+
+  /** Whether a one-way call without a deadline has yet to reach a mailbox. */
+  synchronized boolean hasUndelivered() {
+    return Stream.concat(
+            waiting.values().stream(), probing || broken ? sent.values().stream() : Stream.empty())
+        .anyMatch(PendingCall::limitsDeliveryOnly);
+  }
+
+  /** Ends the calls that were not sent. */
+  void failWaiting(Predicate<PendingCall> filter, Function<PendingCall, Outcome> outcome) {
+    List<PendingCall> calls = new ArrayList<>();
+    synchronized (this) {
+      waiting.values().removeIf(call -> filter.test(call) && calls.add(call));
+      retireIfEmpty();
+    }
+    calls.forEach(call -> call.complete(outcome.apply(call)));
+  }
+
+  /** Ends all calls, regardless of their outcome on the host. */
+  void failAll() {
+    failWaiting(call -> true, shared.outcomes::leaving);
+    List<PendingCall> calls;
+    synchronized (this) {
+      calls = new ArrayList<>(sent.values());
+      sent.clear();
+      retireIfEmpty();
+    }
+    calls.forEach(call -> call.complete(shared.outcomes.leftWaiting(call)));
+  }
+
+  /** Withdraws a call, unless it has been sent. */
+  synchronized boolean withdraw(PendingCall call) {
+    boolean found = waiting.values().remove(call);
+    retireIfEmpty();
+    return found;
+  }
+
+  /** Updates the stream after a call is answered, refused or expired. A broken stream ends with its last call. */
+  private void advanceStream() {
+    assert Thread.holdsLock(this);
+    if (sent.isEmpty() && broken) {
+      NodeId refusing = requireNonNull(host);
+      broken = false;
+      probing = true;
+      endStream();
+      shared.streams.sendSettled(refusing, stream);
+      endAfterFailedStart(refusing);
+      if (refusing.equals(shared.streams.hostOf(child))) {
+        awaitStartOrBackOff();
+      }
+    }
+    flush();
+    retireIfEmpty();
+  }
+
+  private void retireIfEmpty() {
+    assert Thread.holdsLock(this);
+    if (waiting.isEmpty() && sent.isEmpty() && !retired) {
+      retired = true;
+      endStream();
+      shared.outboxes.remove(child, this);
+    }
+  }
+}
