@@ -2,7 +2,10 @@ package io.supervised.cdi;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -14,6 +17,7 @@ import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.enterprise.inject.spi.CDI;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 @AnalyzeClasses(
@@ -28,6 +32,18 @@ class ArchitectureTest {
     public boolean includes(Location location) {
       return !location.contains("/io/supervised/engine/");
     }
+  }
+
+  /** The count includes {@code package-info}. */
+  @ArchTest
+  static void no_package_has_more_than_35_files(JavaClasses classes) {
+    assertThat(classes.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().contains("$"))
+            .map(JavaClass::getPackageName)
+            .filter(name -> name.startsWith("io.supervised.cdi"))
+            .collect(Collectors.groupingBy(name -> name, Collectors.counting())))
+        .isNotEmpty()
+        .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
   }
 
   @ArchTest

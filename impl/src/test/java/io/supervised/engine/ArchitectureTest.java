@@ -133,11 +133,11 @@ class ArchitectureTest {
 
   /** The count includes {@code package-info}. */
   @ArchTest
-  static void no_package_of_the_registry_has_more_than_35_files(JavaClasses classes) {
+  static void no_package_has_more_than_35_files(JavaClasses classes) {
     assertThat(classes.stream()
             .filter(type -> type.isTopLevelClass() && !type.getSimpleName().contains("$"))
             .map(JavaClass::getPackageName)
-            .filter(name -> name.startsWith(ENGINE + ".registry"))
+            .filter(name -> name.startsWith(ENGINE))
             .collect(Collectors.groupingBy(name -> name, Collectors.counting())))
         .isNotEmpty()
         .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
