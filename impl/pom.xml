@@ -252,11 +252,28 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- shading rewrites the jar in each build; if it is unchanged, its old timestamp spares later modules a compilation -->
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
           <execution>
+            <!-- for BuildVersion; empty without Git, unless -Dsource.commit is given. Git must not find a repository around a source archive. -->
+            <id>record-commit</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>process-classes</phase>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/.." outputproperty="source.commit" errorproperty="git.error" resultproperty="git.result" failifexecutionfails="false">
+                  <arg line="--git-dir=.git rev-parse --verify --quiet HEAD" />
+                </exec>
+                <property name="source.commit" value="" />
+                <echo file="${project.build.outputDirectory}/io/supervised/engine/base/version/commit.txt" message="${source.commit}" />
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- shading rewrites the jar in each build; if it is unchanged, its old timestamp spares later modules a compilation -->
             <id>keep-timestamp</id>
             <goals>
               <goal>run</goal>

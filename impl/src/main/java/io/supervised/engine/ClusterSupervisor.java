@@ -10,6 +10,7 @@ import io.supervised.engine.admin.EventRecorder;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallRules;
 import io.supervised.engine.call.ChildReferences;
@@ -196,7 +197,13 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       ClusterOptions cluster = plan.configuration().cluster();
       EngineLog.LOG.joined(
-          localNode(), cluster.name(), joining.ports(), millis, nodes(), cluster.describeTrust());
+          localNode(),
+          cluster.name(),
+          joining.ports(),
+          millis,
+          nodes(),
+          BuildVersion.RUNNING,
+          cluster.describeTrust());
       return joining;
     } catch (RuntimeException | Error failed) {
       slot.set(null);

@@ -79,7 +79,6 @@ final class MaintenanceWiring {
         parts.host,
         parts.segments,
         parts.stateCodec,
-        parts.formats,
         parts.configuration.cluster().store(),
         () -> parts.calls.router().counts(),
         parts.lifecycle::problems,

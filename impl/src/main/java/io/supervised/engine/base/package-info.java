@@ -6,6 +6,7 @@
  *   <li>{@code retry}: {@code Backoff}, the delays of all retries.
  *   <li>{@code wire}: the binary primitives of all codecs, and {@code FrameChannel}, which carries frames between nodes.
  *   <li>{@code format}: {@code FormatGate}, which says which formats all members can read.
+ *   <li>{@code version}: {@code BuildVersion}, the version and commit of this build.
  *   <li>{@code jdbc}: {@code TransactionRunner} and {@code TableDefinition}, for the tables in the application's databases.
  *   <li>{@code stub}: {@code StubClass}, which generates the stubs through which applications call children.
  *   <li>{@code problem} and {@code text}: the problem list, and the text forms of durations.

@@ -122,6 +122,7 @@ function showNodes(status, processes) {
     ['Status', nodeStatus],
     ['Address', row => row.address],
     ['Version', row => row.missing ? '' : row.version || 'unknown'],
+    ['Commit', row => row.missing ? '' : row.commit || 'unknown'],
     ['Format level', row => row.formatLevel, 'number'],
     ['Java', row => row.java],
     ['Uptime', row => row.java && uptime(row.uptimeSeconds)],

@@ -10,6 +10,7 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -111,6 +112,23 @@ class StatusTest {
             .containsPattern(
                 "\"south\",\"location\":[^}]*\"continue\",\"failing\":false[^}]*\"backlog\":0");
       });
+    }
+  }
+
+  @Test
+  void the_commit_of_the_build_is_logged_and_shown() {
+    String commit = BuildVersion.RUNNING.commit();
+    LogCapture log = new LogCapture();
+    try (TestNodes nodes = new TestNodes("commit-status-test")) {
+      ClusterSupervisor node = nodes.start(
+          new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false),
+          "only");
+
+      assertThat(log.with("SUPV00001"))
+          .anySatisfy(line -> assertThat(line).contains("commit-status-test", "commit " + commit));
+      assertThat(command(node, "nodes")).contains("\"commit\":\"" + commit + "\"");
+    } finally {
+      log.close();
     }
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.DatabaseKind;
@@ -181,6 +182,9 @@ class RollingUpgradeTest {
       assertThat(command(asked, "backup", logs.resolve("backup-" + asked).toString()))
           .contains("\"warnings\":[]");
     }
+    assertThat(command(port + 1, "nodes"))
+        .containsOnlyOnce("\"commit\":\"")
+        .containsPattern("\"node\":\"new\"[^}]*\"commit\":\"" + BuildVersion.RUNNING.commit());
   }
 
   @Test

@@ -38,7 +38,9 @@ final class ClusterReports {
     }
   }
 
-  @Command(name = "nodes", description = "Show each node's address, version, uptime and heap.")
+  @Command(
+      name = "nodes",
+      description = "Show each node's address, version, commit, uptime and heap.")
   static final class Nodes extends ReportCommand {
 
     @Override

@@ -1,8 +1,8 @@
 package io.supervised.engine.admin.cli;
 
+import io.supervised.engine.base.version.BuildVersion;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -103,13 +103,12 @@ final class RootCommand {
     this.err = err;
   }
 
-  /** Reads the version from the manifest of the jar. */
+  /** Names the build of the command line, which may differ from that of the nodes. */
   static final class Version implements CommandLine.IVersionProvider {
 
     @Override
     public String[] getVersion() {
-      String version = RootCommand.class.getPackage().getImplementationVersion();
-      return new String[] {"supervised " + Objects.toString(version, "(not packaged)")};
+      return new String[] {"supervised " + BuildVersion.RUNNING};
     }
   }
 }

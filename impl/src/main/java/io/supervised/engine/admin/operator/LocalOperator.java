@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.JobStatus;
@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,7 +47,6 @@ public record LocalOperator(
     ChildHost host,
     SegmentHost segments,
     Codec codec,
-    FormatGate formats,
     Optional<Store> store,
     Supplier<CallerCounts> callers,
     Supplier<List<Problem>> problemSource,
@@ -74,7 +72,8 @@ public record LocalOperator(
   public NodeFacts facts() {
     Runtime jvm = Runtime.getRuntime();
     return new NodeFacts(
-        Objects.toString(NodeFacts.class.getPackage().getImplementationVersion(), ""),
+        BuildVersion.RUNNING.version(),
+        BuildVersion.RUNNING.commit(),
         System.getProperty("java.version"),
         Duration.between(host.startedAt(), Instant.now()).toSeconds(),
         jvm.totalMemory() - jvm.freeMemory(),

@@ -6,6 +6,7 @@ import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
 import io.supervised.Token;
 import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.message.Effect;
@@ -28,13 +29,16 @@ public interface EngineLog extends BasicLogger {
   EngineLog LOG = Logger.getMessageLogger(MethodHandles.lookup(), EngineLog.class, "io.supervised");
 
   @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 1, value = "Node '%s' joined cluster '%s' on %s in %d ms; members: %s. %s")
+  @Message(
+      id = 1,
+      value = "Node '%s' joined cluster '%s' on %s in %d ms; members: %s; version: %s. %s")
   void joined(
       ClusterNode node,
       String cluster,
       NodePorts ports,
       long millis,
       List<ClusterNode> members,
+      BuildVersion build,
       String trust);
 
   @LogMessage(level = Logger.Level.INFO)
