@@ -1,10 +1,10 @@
 package io.supervised.tck.faults;
 
-import io.supervised.tck.faults.check.CallCounts;
-import io.supervised.tck.faults.check.Distribution;
 import io.supervised.tck.faults.check.Report;
-import io.supervised.tck.faults.check.Silence;
-import io.supervised.tck.faults.check.Violation;
+import io.supervised.tck.faults.check.counter.CallCounts;
+import io.supervised.tck.faults.check.downtime.Distribution;
+import io.supervised.tck.faults.check.downtime.Silence;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.supervised.tck.faults;
 
 import io.supervised.Durability;
 import io.supervised.engine.node.options.OwnershipOptions;
-import io.supervised.tck.faults.check.SilenceLimit;
+import io.supervised.tck.faults.check.evidence.SilenceLimit;
 import io.supervised.tck.faults.node.Children;
 import io.supervised.tck.faults.node.Counters;
 import io.supervised.tck.faults.node.Load;

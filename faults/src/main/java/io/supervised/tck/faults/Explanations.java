@@ -2,8 +2,8 @@ package io.supervised.tck.faults;
 
 import io.supervised.engine.admin.AdminCommand;
 import io.supervised.launcher.Launcher;
-import io.supervised.tck.faults.check.Interruption;
-import io.supervised.tck.faults.check.Interruptions;
+import io.supervised.tck.faults.check.downtime.Interruption;
+import io.supervised.tck.faults.check.downtime.Interruptions;
 import io.supervised.tck.faults.network.Network;
 import io.supervised.tck.faults.schedule.FaultKind;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.supervised.tck.faults;
 
 import io.supervised.tck.faults.check.Checker;
-import io.supervised.tck.faults.check.Expectation;
 import io.supervised.tck.faults.check.Report;
+import io.supervised.tck.faults.check.evidence.Expectation;
 import io.supervised.tck.faults.history.History;
 import io.supervised.tck.faults.network.Network;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.supervised.tck.faults;
 
-import io.supervised.tck.faults.check.Distribution;
-import io.supervised.tck.faults.check.Returns;
+import io.supervised.tck.faults.check.downtime.Distribution;
+import io.supervised.tck.faults.check.downtime.Returns;
 import io.supervised.tck.faults.network.Link;
 import io.supervised.tck.faults.network.Namespaces;
 import io.supervised.tck.faults.network.Network;

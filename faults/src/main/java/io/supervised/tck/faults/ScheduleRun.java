@@ -1,9 +1,9 @@
 package io.supervised.tck.faults;
 
 import io.supervised.tck.faults.check.Checker;
-import io.supervised.tck.faults.check.Expectation;
-import io.supervised.tck.faults.check.Interruptions;
 import io.supervised.tck.faults.check.Report;
+import io.supervised.tck.faults.check.downtime.Interruptions;
+import io.supervised.tck.faults.check.evidence.Expectation;
 import io.supervised.tck.faults.history.History;
 import io.supervised.tck.faults.network.Network;
 import io.supervised.tck.faults.node.Load;

@@ -1,8 +1,8 @@
 package io.supervised.tck.faults;
 
 import io.supervised.launcher.Launcher;
-import io.supervised.tck.faults.check.Rule;
-import io.supervised.tck.faults.check.Violation;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.order.CallOrder;
 import java.io.IOException;
 import java.nio.file.Files;

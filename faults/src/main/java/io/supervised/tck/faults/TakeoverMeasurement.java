@@ -1,7 +1,7 @@
 package io.supervised.tck.faults;
 
-import io.supervised.tck.faults.check.Distribution;
-import io.supervised.tck.faults.check.Takeovers;
+import io.supervised.tck.faults.check.downtime.Distribution;
+import io.supervised.tck.faults.check.downtime.Takeovers;
 import io.supervised.tck.faults.network.Loopback;
 import java.io.IOException;
 import java.io.PrintStream;

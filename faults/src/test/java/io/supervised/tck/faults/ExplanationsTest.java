@@ -2,7 +2,7 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.tck.faults.check.Interruption;
+import io.supervised.tck.faults.check.downtime.Interruption;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.tck.faults.check.Rule;
-import io.supervised.tck.faults.check.Violation;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.schedule.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;

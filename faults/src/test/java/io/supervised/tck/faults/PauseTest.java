@@ -3,8 +3,8 @@ package io.supervised.tck.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.tck.faults.check.Rule;
-import io.supervised.tck.faults.check.Violation;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.History;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.tck.faults.check.Checker;
-import io.supervised.tck.faults.check.Expectation;
 import io.supervised.tck.faults.check.Report;
+import io.supervised.tck.faults.check.evidence.Expectation;
 import io.supervised.tck.faults.history.History;
 import io.supervised.tck.faults.network.Loopback;
 import java.io.IOException;

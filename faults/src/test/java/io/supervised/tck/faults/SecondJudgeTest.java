@@ -2,8 +2,8 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.tck.faults.check.Rule;
-import io.supervised.tck.faults.check.Violation;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.History;

@@ -1,5 +1,9 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.downtime.Silence;
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,5 +1,7 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.util.stream.Stream;
 
 /** One rule, or a few that look at the same lines. */

@@ -1,5 +1,14 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.counter.CallCounts;
+import io.supervised.tck.faults.check.counter.Counting;
+import io.supervised.tck.faults.check.counter.Memory;
+import io.supervised.tck.faults.check.downtime.Silence;
+import io.supervised.tck.faults.check.downtime.Silences;
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.Expectation;
+import io.supervised.tck.faults.check.evidence.JudgedEffect;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.History;

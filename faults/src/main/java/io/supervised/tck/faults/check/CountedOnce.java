@@ -1,5 +1,11 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.counter.Counting;
+import io.supervised.tck.faults.check.counter.Increment;
+import io.supervised.tck.faults.check.counter.Reading;
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;

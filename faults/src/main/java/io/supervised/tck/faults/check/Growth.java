@@ -1,5 +1,6 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.evidence.Evidence;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.Life;

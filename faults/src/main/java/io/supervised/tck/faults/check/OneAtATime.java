@@ -1,5 +1,11 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.evidence.Activation;
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Span;
+import io.supervised.tck.faults.check.evidence.Texts;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

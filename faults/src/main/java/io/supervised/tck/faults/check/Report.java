@@ -1,5 +1,10 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.counter.CallCounts;
+import io.supervised.tck.faults.check.downtime.Distribution;
+import io.supervised.tck.faults.check.downtime.Silence;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,13 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.downtime.Chances;
+import io.supervised.tck.faults.check.downtime.Situation;
+import io.supervised.tck.faults.check.downtime.Situations;
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.SilenceLimit;
+import io.supervised.tck.faults.check.evidence.Texts;
+import io.supervised.tck.faults.check.evidence.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

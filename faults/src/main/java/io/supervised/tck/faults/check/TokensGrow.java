@@ -1,5 +1,10 @@
 package io.supervised.tck.faults.check;
 
+import io.supervised.tck.faults.check.evidence.Activation;
+import io.supervised.tck.faults.check.evidence.Evidence;
+import io.supervised.tck.faults.check.evidence.JudgedEffect;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.history.Event;
 import java.util.ArrayList;
 import java.util.HashSet;

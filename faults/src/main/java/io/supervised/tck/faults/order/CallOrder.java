@@ -1,7 +1,7 @@
 package io.supervised.tck.faults.order;
 
-import io.supervised.tck.faults.check.Call;
-import io.supervised.tck.faults.check.CallsOfCounter;
+import io.supervised.tck.faults.check.counter.Call;
+import io.supervised.tck.faults.check.counter.CallsOfCounter;
 import io.supervised.tck.faults.history.History;
 import io.supervised.tck.faults.history.Tally;
 import java.io.IOException;

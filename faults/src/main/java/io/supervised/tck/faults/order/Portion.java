@@ -1,6 +1,6 @@
 package io.supervised.tck.faults.order;
 
-import io.supervised.tck.faults.check.Call;
+import io.supervised.tck.faults.check.counter.Call;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

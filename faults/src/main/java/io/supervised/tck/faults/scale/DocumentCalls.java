@@ -2,7 +2,7 @@ package io.supervised.tck.faults.scale;
 
 import io.supervised.Child;
 import io.supervised.Supervisor;
-import io.supervised.tck.faults.check.Distribution;
+import io.supervised.tck.faults.check.downtime.Distribution;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;

@@ -2,7 +2,7 @@ package io.supervised.tck.faults.scale;
 
 import io.supervised.Supervisor;
 import io.supervised.tck.faults.app.AppCommands;
-import io.supervised.tck.faults.check.Distribution;
+import io.supervised.tck.faults.check.downtime.Distribution;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;

@@ -2,6 +2,9 @@ package io.supervised.tck.faults.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.faults.check.counter.CallCounts;
+import io.supervised.tck.faults.check.evidence.Rule;
+import io.supervised.tck.faults.check.evidence.Violation;
 import io.supervised.tck.faults.history.EventKind;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.supervised.tck.faults.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.faults.check.evidence.Rule;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.Usage;
 import java.util.function.IntFunction;

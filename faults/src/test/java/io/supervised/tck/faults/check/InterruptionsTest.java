@@ -2,6 +2,8 @@ package io.supervised.tck.faults.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.faults.check.downtime.Interruptions;
+import io.supervised.tck.faults.check.evidence.Expectation;
 import io.supervised.tck.faults.history.EventKind;
 import java.time.Duration;
 import java.util.Set;

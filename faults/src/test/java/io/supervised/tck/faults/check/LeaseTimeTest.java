@@ -2,6 +2,8 @@ package io.supervised.tck.faults.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.faults.check.evidence.LeaseTime;
+import io.supervised.tck.faults.check.evidence.Spans;
 import org.junit.jupiter.api.Test;
 
 /** When a node might run children. */

@@ -3,6 +3,7 @@ package io.supervised.tck.faults.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.supervised.tck.faults.check.downtime.Distribution;
 import io.supervised.tck.faults.history.EventKind;
 import java.util.List;
 import java.util.stream.LongStream;

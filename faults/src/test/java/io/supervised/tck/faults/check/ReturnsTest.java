@@ -2,6 +2,7 @@ package io.supervised.tck.faults.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.faults.check.downtime.Returns;
 import io.supervised.tck.faults.history.EventKind;
 import org.junit.jupiter.api.Test;
 

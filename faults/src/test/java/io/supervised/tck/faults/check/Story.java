@@ -1,6 +1,8 @@
 package io.supervised.tck.faults.check;
 
 import io.supervised.Token;
+import io.supervised.tck.faults.check.evidence.Expectation;
+import io.supervised.tck.faults.check.evidence.SilenceLimit;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.History;

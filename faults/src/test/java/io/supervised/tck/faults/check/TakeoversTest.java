@@ -3,6 +3,7 @@ package io.supervised.tck.faults.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.supervised.tck.faults.check.downtime.Takeovers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
