@@ -7,18 +7,18 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Nodes of one product. The first one begins counters and calls them. */
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
 
   private final Product product;
   private final Workload workload;
   private final List<NodeProcess> nodes = new ArrayList<>();
 
   /** One whose nodes start together, and have joined. */
-  Cluster(Product product, int size) throws IOException {
+  public Cluster(Product product, int size) throws IOException {
     this(product, size, Workload.PLAIN);
   }
 
-  Cluster(Product product, int size, Workload workload) throws IOException {
+  public Cluster(Product product, int size, Workload workload) throws IOException {
     this.workload = workload;
     this.product = product;
     for (int number = 0; number < size; number++) {
@@ -34,49 +34,49 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  NodeProcess first() {
+  public NodeProcess first() {
     return nodes.get(0);
   }
 
-  NodeProcess node(int number) {
+  public NodeProcess node(int number) {
     return nodes.get(number);
   }
 
-  NodeProcess last() {
+  public NodeProcess last() {
     return nodes.get(nodes.size() - 1);
   }
 
   /** One more node, which has joined. */
-  void grow() throws IOException {
+  public void grow() throws IOException {
     NodeProcess node = new NodeProcess(product, nodes.size(), nodes.size() + 1, workload);
     nodes.add(node);
     node.answer();
   }
 
   /** Ends the last node as {@code kill -9} does. */
-  void kill() {
+  public void kill() {
     nodes.remove(nodes.size() - 1).kill();
   }
 
   /** Shuts the last node down gracefully. */
-  void shrink() throws IOException {
+  public void shrink() throws IOException {
     last().ask("leave");
     kill();
   }
 
   /** Returns when all of them are somewhere. */
-  void create(int from, int to) throws Exception {
+  public void create(int from, int to) throws Exception {
     first().ask("create " + from + " " + to);
     awaitCounters(to);
   }
 
-  void awaitCounters(int all) throws Exception {
+  public void awaitCounters(int all) throws Exception {
     Waiting.until(
         all + " counters", () -> counts().stream().mapToLong(Long::longValue).sum() >= all);
   }
 
   /** How many counters each node has. */
-  List<Long> counts() throws IOException {
+  public List<Long> counts() throws IOException {
     List<Long> counts = new ArrayList<>();
     for (NodeProcess node : nodes) {
       counts.add(node.number("count"));
@@ -85,11 +85,11 @@ final class Cluster implements AutoCloseable {
   }
 
   /** The CPU time of all nodes, in nanoseconds: unlike a clock, it does not see what else the machine does. */
-  long processorNanos() throws IOException {
+  public long processorNanos() throws IOException {
     return sum("processor");
   }
 
-  long sum(String question) throws IOException {
+  public long sum(String question) throws IOException {
     long sum = 0;
     for (NodeProcess node : nodes) {
       sum += node.number(question);
@@ -98,7 +98,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Some counters as a node reads them. */
-  static String text(BitSet counters) {
+  public static String text(BitSet counters) {
     return Base64.getEncoder().encodeToString(counters.toByteArray());
   }
 

@@ -1,5 +1,20 @@
 package io.supervised.comparison;
 
+import io.supervised.comparison.row.Calls;
+import io.supervised.comparison.row.Changes;
+import io.supervised.comparison.row.ColdStarts;
+import io.supervised.comparison.row.Crashes;
+import io.supervised.comparison.row.Events;
+import io.supervised.comparison.row.Idleness;
+import io.supervised.comparison.row.IndexedCalls;
+import io.supervised.comparison.row.Lives;
+import io.supervised.comparison.row.ManyLives;
+import io.supervised.comparison.row.Row;
+import io.supervised.comparison.row.ScannedPages;
+import io.supervised.comparison.row.Starts;
+import io.supervised.comparison.row.StoredPages;
+import io.supervised.comparison.row.WakeUps;
+import io.supervised.comparison.row.WorkloadCalls;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

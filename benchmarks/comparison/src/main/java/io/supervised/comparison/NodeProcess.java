@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.BitSet;
 
 /** A node in a process of its own, seen from here. */
-final class NodeProcess {
+public final class NodeProcess {
 
   private final LaunchedProcess process;
 
@@ -40,16 +40,16 @@ final class NodeProcess {
   }
 
   /** Asks it, or lets it do something, and has its answer. */
-  String ask(String order) throws IOException {
+  public String ask(String order) throws IOException {
     process.send(order);
     return answer();
   }
 
-  long number(String question) throws IOException {
+  public long number(String question) throws IOException {
     return Long.parseLong(ask(question));
   }
 
-  BitSet here() throws IOException {
+  public BitSet here() throws IOException {
     return BitSet.valueOf(Base64.getDecoder().decode(ask("here")));
   }
 

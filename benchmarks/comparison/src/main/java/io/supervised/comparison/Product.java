@@ -1,7 +1,7 @@
 package io.supervised.comparison;
 
 /** What is compared. */
-enum Product {
+public enum Product {
   SUPERVISED("Supervised"),
   JGROUPS("raw JGroups"),
   INFINISPAN("Infinispan"),

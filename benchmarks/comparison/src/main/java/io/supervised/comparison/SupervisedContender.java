@@ -9,6 +9,8 @@ import io.supervised.StartResult;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
+import io.supervised.comparison.row.ManyLives;
+import io.supervised.comparison.row.WorkloadCalls;
 import io.supervised.event.ClusterWide;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;

@@ -6,6 +6,7 @@ import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
+import io.supervised.comparison.row.IndexedCalls;
 import jakarta.enterprise.inject.se.SeContainer;
 import java.time.Instant;
 import java.util.BitSet;

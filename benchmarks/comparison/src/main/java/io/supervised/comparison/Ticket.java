@@ -8,12 +8,12 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * @param placed in epoch seconds
  */
-record Ticket(String status, String customer, long placed) {
+public record Ticket(String status, String customer, long placed) {
   static final int PAGE = 50;
-  static final int CUSTOMERS = 10_000;
-  static final long FIRST_PLACED = Instant.parse("2030-01-01T00:00:00Z").getEpochSecond();
+  public static final int CUSTOMERS = 10_000;
+  public static final long FIRST_PLACED = Instant.parse("2030-01-01T00:00:00Z").getEpochSecond();
 
-  /** The names have one length, on which {@link TicketTables} relies. */
+  /** The names have one length, on which {@code TicketTables} relies. */
   enum Status {
     OPEN,
     PAID,

@@ -8,18 +8,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /** Waits for what comes to be in a while. */
-final class Waiting {
+public final class Waiting {
 
   private static final Duration LONGEST = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(2);
 
   private Waiting() {}
 
-  static void until(String what, Callable<Boolean> condition) throws Exception {
+  public static void until(String what, Callable<Boolean> condition) throws Exception {
     until(what, LONGEST, PAUSE, condition);
   }
 
-  static void until(String what, Duration limit, Duration pause, Callable<Boolean> condition)
+  public static void until(String what, Duration limit, Duration pause, Callable<Boolean> condition)
       throws Exception {
     long begun = System.nanoTime();
     while (!condition.call()) {

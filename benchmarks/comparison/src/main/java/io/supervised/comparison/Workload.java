@@ -1,6 +1,7 @@
 package io.supervised.comparison;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.supervised.comparison.row.WorkloadCalls;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -12,22 +13,22 @@ import javax.sql.DataSource;
  * @param durable whether three nodes have the state before the reply
  * @param database the JDBC URL of a PostgreSQL database that must also have it; empty for none
  */
-record Workload(Work work, boolean durable, String database, Setup setup) {
+public record Workload(Work work, boolean durable, String database, Setup setup) {
   static final Workload PLAIN = new Workload(Work.COUNTER, false, "");
-  static final int IN_FLIGHT = 64;
+  public static final int IN_FLIGHT = 64;
 
   /** How Supervised is configured. */
-  enum Setup {
+  public enum Setup {
     REPLICATED,
     PARTITIONED,
     PARTITIONED_TLS
   }
 
-  Workload(Work work, boolean durable, String database) {
+  public Workload(Work work, boolean durable, String database) {
     this(work, durable, database, Setup.REPLICATED);
   }
 
-  enum Work {
+  public enum Work {
     COUNTER,
     ORDER,
     /** An order that is passivated after a second. */
@@ -39,7 +40,7 @@ record Workload(Work work, boolean durable, String database, Setup setup) {
     BLOCKING,
     /** An entity with three indexed fields. */
     INDEXED_TICKET,
-    /** Tickets of each {@link IndexedCalls.Kind}. */
+    /** Tickets of each {@code IndexedCalls.Kind}. */
     MIXED_TICKET,
     /** An indexed ticket that is passivated after a second. */
     IDLE_TICKET;

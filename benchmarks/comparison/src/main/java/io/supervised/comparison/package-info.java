@@ -1,5 +1,5 @@
 /**
- * The same work for Supervised and for others, each node in a process of its own. {@code Comparison} lets the {@code Row}s be measured on a
+ * The same work for Supervised and for others, each node in a process of its own. {@code Comparison} lets the {@code row.Row}s be measured on a
  * {@code Cluster} of each {@code Product}; what a node does for that is in {@code NodeMain}, and how a product does it in its {@code
  * Contender}.
  */

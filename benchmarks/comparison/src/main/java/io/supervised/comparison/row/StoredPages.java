@@ -1,5 +1,9 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Waiting;
+import io.supervised.comparison.Workload;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -7,11 +11,11 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A page of {@link Ticket}s from PostgreSQL, one query at a time, against plain SQL. A shared machine changes its speed within seconds, so the two
+ * A page of {@code Ticket}s from PostgreSQL, one query at a time, against plain SQL. A shared machine changes its speed within seconds, so the two
  * clients take turns of a few hundred queries, and the ratio is the median of those of adjacent turns. The system property {@code tickets}
  * overrides the number of tickets.
  */
-record StoredPages(String database) implements Row {
+public record StoredPages(String database) implements Row {
   private static final int TICKETS = Integer.getInteger("tickets", 1_000_000);
   private static final int PAIRS = 41;
   private static final int QUERIES_PER_TURN = 500;

@@ -1,5 +1,9 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Waiting;
+import io.supervised.comparison.Workload;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -9,12 +13,12 @@ import java.util.Collections;
 import java.util.List;
 
 /** Remote calls under a {@link Workload}, against a product that gives the same guarantee. */
-record WorkloadCalls(String name, Workload workload, Product peer) implements Row {
+public record WorkloadCalls(String name, Workload workload, Product peer) implements Row {
   /** Dropped and created for each run. */
-  static final String SCHEMA = "supervised_comparison";
+  public static final String SCHEMA = "supervised_comparison";
 
   /** Counters from this number on are pipelined, where a product makes that distinction. */
-  static final int FIRST_HOT = 1_500;
+  public static final int FIRST_HOT = 1_500;
 
   private static final int COUNTERS = FIRST_HOT + 100;
 

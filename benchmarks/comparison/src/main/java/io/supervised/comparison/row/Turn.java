@@ -1,6 +1,7 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
 import io.supervised.benchmarks.Latency;
+import io.supervised.comparison.Cluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,9 +1,11 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
 import java.util.List;
 
 /** Many counters that begin together, until all of them are there. */
-final class Starts implements Row {
+public final class Starts implements Row {
 
   private static final int WARM = 10_000;
   private static final int COUNTERS = 40_000;

@@ -1,5 +1,8 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Waiting;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collections;
@@ -7,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A third node that joins and leaves in order, while a caller asks some counters all the time. */
-final class Changes implements Row {
+public final class Changes implements Row {
 
   private static final int COUNTERS = 10_000;
   private static final int ASKED = 400;

@@ -1,12 +1,17 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.NodeProcess;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Waiting;
+import io.supervised.comparison.Workload;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 
 /** Remote and local calls that replicate nothing. */
-final class Calls implements Row {
+public final class Calls implements Row {
 
   private static final int COUNTERS = 2_000;
 

@@ -1,7 +1,10 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Workload;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -15,17 +18,17 @@ import java.util.stream.IntStream;
  * Durable calls to tickets with and without indexed fields, in PostgreSQL. A shared machine changes its speed within seconds, so each {@link Kind}
  * has short turns on one cluster, and a ratio is the median of those of adjacent turns.
  */
-record IndexedCalls(String database) implements Row {
+public record IndexedCalls(String database) implements Row {
   private static final int TICKETS_OF_EACH_KIND = 1_500;
   private static final int ROUNDS = 61;
 
   /** What a call to a ticket changes, which follows from its number. */
-  enum Kind {
+  public enum Kind {
     UNCHANGED_INDEX,
     NO_INDEX,
     CHANGED_INDEX;
 
-    static Kind of(int ticket) {
+    public static Kind of(int ticket) {
       return values()[ticket % values().length];
     }
   }

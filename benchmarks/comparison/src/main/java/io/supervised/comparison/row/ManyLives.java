@@ -1,5 +1,8 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Workload;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,10 +15,10 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** What many {@link Lives} leave in the heap and in the table, once their tombstones have expired. */
-record ManyLives(Workload workload) implements Row {
+public record ManyLives(Workload workload) implements Row {
 
   /** The retention of tombstones. */
-  static final Duration RETENTION = Duration.ofSeconds(5);
+  public static final Duration RETENTION = Duration.ofSeconds(5);
 
   private static final int WARM_UP_LIVES = 20_000;
   private static final int LIVES = Integer.getInteger("lives", 2_000_000);

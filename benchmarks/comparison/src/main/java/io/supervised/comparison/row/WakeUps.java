@@ -1,12 +1,16 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Waiting;
+import io.supervised.comparison.Workload;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 
 /** A remote call that activates a passivated order, against a durable call to an active one. */
-final class WakeUps implements Row {
+public final class WakeUps implements Row {
   private static final int ORDERS = 6_000;
   private static final int ACTIVE_ORDERS = 100;
   private static final int WARM_UP_ROUNDS = 7;

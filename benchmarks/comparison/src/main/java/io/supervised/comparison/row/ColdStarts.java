@@ -1,9 +1,11 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
 import java.util.List;
 
 /** A process with one node, from its start to the first answer. */
-final class ColdStarts implements Row {
+public final class ColdStarts implements Row {
 
   @Override
   public String name() {

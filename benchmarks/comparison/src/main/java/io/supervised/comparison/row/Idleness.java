@@ -1,10 +1,12 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What counters cost that nobody calls. */
-final class Idleness implements Row {
+public final class Idleness implements Row {
 
   private static final int FEW = 500;
   private static final int COUNTERS = 50_000;

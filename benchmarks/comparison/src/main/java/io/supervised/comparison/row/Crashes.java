@@ -1,10 +1,12 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The kill -9 of one of three nodes, until all that it had has answered a caller on another one. */
-final class Crashes implements Row {
+public final class Crashes implements Row {
 
   private static final int COUNTERS = 10_000;
   private static final long SETTLING_SECONDS = 10; // the JIT compiler still works

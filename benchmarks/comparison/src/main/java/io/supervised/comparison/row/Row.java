@@ -1,9 +1,10 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Product;
 import java.util.List;
 
 /** Some figures that are measured together. */
-interface Row {
+public interface Row {
 
   /** A short word, by which it is chosen. */
   String name();

@@ -1,11 +1,13 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
 /** Events from one node to a subscriber on each of three nodes. */
-final class Events implements Row {
+public final class Events implements Row {
 
   private static final int WARM_UP_TURNS = Integer.getInteger("events.warm-up", 12);
   private static final int TURNS = 3;

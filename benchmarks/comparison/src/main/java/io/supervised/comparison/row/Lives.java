@@ -1,10 +1,13 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Workload;
 import java.util.BitSet;
 import java.util.List;
 
 /** Whole lives of orders: each has a new id, and is created, changed twice and deleted by one of 64 threads. */
-record Lives(String name, Workload workload, Product peer) implements Row {
+public record Lives(String name, Workload workload, Product peer) implements Row {
 
   @Override
   public List<Product> products() {

@@ -1,14 +1,17 @@
-package io.supervised.comparison;
+package io.supervised.comparison.row;
 
 import io.supervised.benchmarks.Latency;
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Workload;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * A page of {@link Ticket}s from the memory of three nodes, one query at a time, against a predicate of Hazelcast without an index. The system
+ * A page of {@code Ticket}s from the memory of three nodes, one query at a time, against a predicate of Hazelcast without an index. The system
  * property {@code tickets} overrides their number.
  */
-final class ScannedPages implements Row {
+public final class ScannedPages implements Row {
   private static final int TICKETS = Integer.getInteger("tickets", 100_000);
   private static final int MIN_WARM_UP_TURNS = 5;
   private static final int MAX_WARM_UP_TURNS = Integer.getInteger("warm-up", 60) / Latency.SECONDS;
