@@ -96,7 +96,8 @@ final class Invariants {
     return describeMissing() == null;
   }
 
-  @Nullable String describeMissing() {
+  @Nullable
+  String describeMissing() {
     Epoch epoch = null;
     List<SimulatedProcess> nodes = world.living();
     if (nodes.size() < world.nodes()) {
