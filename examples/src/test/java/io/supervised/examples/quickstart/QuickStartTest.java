@@ -53,7 +53,7 @@ class QuickStartTest {
   void one_screen_shows_that_the_tallies_survive_a_kill_and_a_join() throws Exception {
     LaunchedProcess launcher = launch(temporary.resolve("texts"), 300);
 
-    assertThat(launcher.awaitExit(Duration.ofSeconds(600))).as(this::output).isTrue();
+    assertThat(launcher.awaitExit(Duration.ofMinutes(10))).as(this::output).isTrue();
 
     assertThat(launcher.awaitExit()).as(this::output).isZero();
     assertThat(output())
@@ -84,7 +84,7 @@ class QuickStartTest {
     Path absent = temporary.resolve("absent");
     LaunchedProcess launcher = launch(absent, 60);
 
-    assertThat(launcher.awaitExit(Duration.ofSeconds(120))).isTrue();
+    assertThat(launcher.awaitExit(Duration.ofMinutes(2))).isTrue();
 
     assertThat(launcher.awaitExit()).isEqualTo(Failure.BAD_INPUT);
     assertThat(output().strip().lines())
