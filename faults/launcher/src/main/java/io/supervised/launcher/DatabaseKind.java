@@ -2,6 +2,7 @@ package io.supervised.launcher;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -9,93 +10,43 @@ import java.util.stream.Stream;
 
 /** The supported database servers, and their command lines. */
 public enum DatabaseKind {
-  POSTGRESQL("jdbc:postgresql://%s:%d/postgres?user=test", "initdb", Signal.INT, Signal.QUIT) {
-    @Override
-    List<Object> create(Path data) {
-      return List.of(program("initdb"), "-D", data, "-U", "test", "-A", "trust", "--no-sync");
-    }
-
-    @Override
-    List<Object> serve(Path data, String address, int port) {
-      return List.of(program("postgres"), "-D", data, "-h", address, "-p", port, "-k", "");
-    }
-  },
-
-  /** Has its own temporary folder, since a starting server deletes the temporary tables that it finds there. */
+  POSTGRESQL("jdbc:postgresql://%s:%d/postgres?user=test", "initdb"),
   MARIADB(
-      "jdbc:mariadb://%s:%d/test?user=root&createDatabaseIfNotExist=true",
-      "mariadb-install-db", Signal.TERM, Signal.KILL) {
-    @Override
-    List<Object> create(Path data) {
-      return asThisUser(
-          "mariadb-install-db",
-          data,
-          "--tmpdir=" + data,
-          "--auth-root-authentication-method=normal",
-          "--skip-test-db");
-    }
-
-    @Override
-    List<Object> serve(Path data, String address, int port) {
-      return asThisUser(
-          "mariadbd",
-          data,
-          "--tmpdir=" + data,
-          "--bind-address=" + address,
-          "--port=" + port,
-          "--socket=s");
-    }
-  },
-
-  /** Found in {@code $MYSQL_BIN} or {@code /opt/mysql/bin}, since a {@code mysqld} in the path may be MariaDB. */
+      "jdbc:mariadb://%s:%d/test?user=root&createDatabaseIfNotExist=true", "mariadb-install-db"),
   MYSQL(
-      "jdbc:mysql://%s:%d/test?user=root&createDatabaseIfNotExist=true&sslMode=DISABLED",
-      "mysqld", Signal.TERM, Signal.KILL) {
-    @Override
-    List<Object> create(Path data) {
-      return asThisUser(
-          "mysqld", data, REDO_LOG_CAPACITY, "--skip-log-bin", "--initialize-insecure");
-    }
-
-    @Override
-    List<Object> serve(Path data, String address, int port) {
-      return asThisUser(
-          "mysqld",
-          data,
-          REDO_LOG_CAPACITY,
-          "--skip-log-bin",
-          "--bind-address=" + address,
-          "--port=" + port,
-          "--socket=s",
-          "--mysqlx=OFF");
-    }
-
-    @Override
-    Optional<Path> find(String name) {
-      return Launcher.find(name, System.getenv().getOrDefault("MYSQL_BIN", "/opt/mysql/bin"));
-    }
-  };
+      "jdbc:mysql://%s:%d/test?user=root&createDatabaseIfNotExist=true&sslMode=DISABLED", "mysqld");
 
   static final boolean ROOT = System.getProperty("user.name").equals("root");
 
-  private static final String REDO_LOG_CAPACITY = "--innodb-redo-log-capacity=32M";
-
   private final String url;
   private final String creator;
-  private final Signal graceful;
-  private final Signal crash;
 
-  DatabaseKind(String url, String creator, Signal graceful, Signal crash) {
+  DatabaseKind(String url, String creator) {
     this.url = url;
     this.creator = creator;
-    this.graceful = graceful;
-    this.crash = crash;
   }
 
   /** The command that fills an empty folder. */
-  abstract List<Object> create(Path data);
+  List<Object> create(Path data) {
+    return switch (this) {
+      case POSTGRESQL ->
+        List.of(program(creator), "-D", data, "-U", "test", "-A", "trust", "--no-sync");
+      case MARIADB ->
+        mysqlCommand(creator, data, "--auth-root-authentication-method=normal", "--skip-test-db");
+      case MYSQL -> mysqlCommand(creator, data, "--initialize-insecure");
+    };
+  }
 
-  abstract List<Object> serve(Path data, String address, int port);
+  List<Object> serve(Path data, String address, int port) {
+    String bind = "--bind-address=" + address;
+    return switch (this) {
+      case POSTGRESQL ->
+        List.of(program("postgres"), "-D", data, "-h", address, "-p", port, "-k", "");
+      case MARIADB -> mysqlCommand("mariadbd", data, bind, "--port=" + port, "--socket=s");
+      case MYSQL ->
+        mysqlCommand("mysqld", data, bind, "--port=" + port, "--socket=s", "--mysqlx=OFF");
+    };
+  }
 
   public boolean isInstalled() {
     return find(creator).isPresent();
@@ -107,7 +58,10 @@ public enum DatabaseKind {
 
   /** Neither signal waits for clients. After SIGTERM, PostgreSQL would wait for the connections of pools. */
   Signal stopSignal(boolean crashing) {
-    return crashing ? crash : graceful;
+    if (this == POSTGRESQL) {
+      return crashing ? Signal.QUIT : Signal.INT;
+    }
+    return crashing ? Signal.KILL : Signal.TERM;
   }
 
   /** The option with which commits survive a crash of the server, but not one of the machine. */
@@ -115,8 +69,11 @@ public enum DatabaseKind {
     return this == POSTGRESQL ? "-F" : "--innodb-flush-log-at-trx-commit=2";
   }
 
-  /** Debian keeps the programs of servers out of the path of users. */
-  Optional<Path> find(String name) {
+  /** Debian keeps the programs of servers out of the path of users, and a {@code mysqld} in the path may be MariaDB. */
+  private Optional<Path> find(String name) {
+    if (this == MYSQL) {
+      return Launcher.find(name, System.getenv().getOrDefault("MYSQL_BIN", "/opt/mysql/bin"));
+    }
     Stream<String> postgresql = Stream.ofNullable(new File("/usr/lib/postgresql").listFiles())
         .flatMap(Stream::of)
         .map(version -> version + "/bin");
@@ -132,10 +89,16 @@ public enum DatabaseKind {
             new IllegalArgumentException(name + " was not found. Install the server of " + this));
   }
 
-  List<Object> asThisUser(String name, Path data, String... options) {
-    return Stream.<Object>concat(
-            Stream.of(program(name), "--no-defaults", "--datadir=" + data),
-            Stream.concat(Stream.of(options), ROOT ? Stream.of("--user=root") : Stream.empty()))
-        .toList();
+  /** MariaDB has its own temporary folder, since a starting server deletes the temporary tables that it finds there. */
+  private List<Object> mysqlCommand(String name, Path data, String... options) {
+    List<Object> words =
+        new ArrayList<>(List.of(program(name), "--no-defaults", "--datadir=" + data));
+    words.addAll(
+        this == MARIADB
+            ? List.of("--tmpdir=" + data)
+            : List.of("--innodb-redo-log-capacity=32M", "--skip-log-bin"));
+    words.addAll(List.of(options));
+    words.addAll(ROOT ? List.of("--user=root") : List.of());
+    return words;
   }
 }

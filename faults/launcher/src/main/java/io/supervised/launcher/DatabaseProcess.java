@@ -49,9 +49,13 @@ public class DatabaseProcess implements AutoCloseable {
     this.port = port;
     this.log = log;
     this.options = options;
-    Path template = template(kind, log);
+    synchronized (kind) {
+      if (!TEMPLATES.containsKey(kind)) {
+        TEMPLATES.put(kind, createTemplate(kind, log));
+      }
+    }
     data = newFolder(kind);
-    Launcher.program("cp", "-Rp", template + "/.", data).runChecked();
+    Launcher.program("cp", "-Rp", TEMPLATES.get(kind) + "/.", data).runChecked();
     process = serve();
   }
 
@@ -67,17 +71,6 @@ public class DatabaseProcess implements AutoCloseable {
   }
 
   /** The files of an empty server, which take it seconds to create. */
-  private static Path template(DatabaseKind kind, Path log) throws IOException {
-    synchronized (kind) {
-      Path template = TEMPLATES.get(kind);
-      if (template == null) {
-        template = createTemplate(kind, log);
-        TEMPLATES.put(kind, template);
-      }
-      return template;
-    }
-  }
-
   private static Path createTemplate(DatabaseKind kind, Path log) throws IOException {
     Path folder = newFolder(kind);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));

@@ -1,6 +1,7 @@
 package io.supervised.tck.faults;
 
 import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import io.supervised.launcher.Signal;
 import io.supervised.tck.faults.history.Life;
 import java.time.Duration;
@@ -13,6 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The driver's end of a node's process. */
 final class NodeProcess {
+
+  private static final String STUTTER = """
+      n=$1
+      while [ "$n" -gt 0 ] && kill -STOP "$0"; do
+        sleep 0.05; kill -CONT "$0"; sleep 0.05
+        n=$((n - 1))
+      done
+      """;
 
   private final Life life;
   private final LaunchedProcess process;
@@ -55,7 +64,14 @@ final class NodeProcess {
   /** Stops it for a moment, again and again; not while it is paused. Ends by itself. */
   void stutter(Duration length) {
     steady();
-    stutter = Stutter.start(pid(), length);
+    stutter = stutter(pid(), length);
+  }
+
+  /** Stops a process for 50 ms ten times a second, for about that long. It runs in the end, also if this process dies before. */
+  static LaunchedProcess stutter(long pid, Duration length) {
+    return Launcher.program("sh", "-c", STUTTER, pid, length.toMillis() / 100)
+        .discardOutput()
+        .start();
   }
 
   /** Ends all stuttering. */

@@ -36,7 +36,7 @@ class StutterTest {
 
   @Test
   void a_stuttering_process_stops_and_goes_on_until_the_time_is_over() {
-    LaunchedProcess stutter = Stutter.start(process.pid(), Duration.ofSeconds(2));
+    LaunchedProcess stutter = NodeProcess.stutter(process.pid(), Duration.ofSeconds(2));
     for (int time = 0; time < 3; time++) {
       Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(LIMIT).until(this::isStopped);
       Awaitility.await().pollInterval(Duration.ofMillis(5)).atMost(LIMIT).until(() -> !isStopped());
@@ -47,7 +47,7 @@ class StutterTest {
 
   @Test
   void nobody_stutters_on_when_the_process_is_dead() {
-    LaunchedProcess stutter = Stutter.start(process.pid(), LIMIT.multipliedBy(10));
+    LaunchedProcess stutter = NodeProcess.stutter(process.pid(), LIMIT.multipliedBy(10));
     process.kill();
     Awaitility.await().atMost(LIMIT).until(() -> !stutter.isAlive());
     assertThat(process.isAlive()).isFalse();
