@@ -121,7 +121,7 @@ final class ReleasedLoans {
           Integer.toString(number),
           number % 3 == 0 ? "Zürich" : "Bern",
           BigDecimal.valueOf(10L * number, 2),
-          Stage.values()[number % 2],
+          number % 2 == 0 ? Stage.REQUESTED : Stage.GRANTED,
           LocalDate.of(2030, 1, 31).minusDays(number));
     }
   }
