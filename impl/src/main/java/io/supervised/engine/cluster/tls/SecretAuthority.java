@@ -15,7 +15,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import javax.crypto.Mac;
@@ -47,20 +46,16 @@ final class SecretAuthority {
 
   private final List<SecretKeySpec> keys;
 
-  private SecretAuthority(List<SecretKeySpec> keys) {
+  /** Issues certificates with the first key, and accepts those of all keys. */
+  SecretAuthority(List<SecretKeySpec> keys) {
     this.keys = keys;
   }
 
-  /** Issues certificates with the first secret, and accepts those of all secrets. */
-  static SecretAuthority of(List<String> secrets, String cluster) throws GeneralSecurityException {
-    SecretKeyFactory derivation = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512");
+  static SecretKeySpec derive(String secret, String cluster) throws GeneralSecurityException {
     byte[] salt = ("supervised " + cluster).getBytes(StandardCharsets.UTF_8);
-    List<SecretKeySpec> keys = new ArrayList<>();
-    for (String secret : secrets) {
-      PBEKeySpec spec = new PBEKeySpec(secret.toCharArray(), salt, ROUNDS, KEY_BITS);
-      keys.add(new SecretKeySpec(derivation.generateSecret(spec).getEncoded(), MAC_ALGORITHM));
-    }
-    return new SecretAuthority(keys);
+    PBEKeySpec spec = new PBEKeySpec(secret.toCharArray(), salt, ROUNDS, KEY_BITS);
+    SecretKeyFactory derivation = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512");
+    return new SecretKeySpec(derivation.generateSecret(spec).getEncoded(), MAC_ALGORITHM);
   }
 
   SSLContext context(String node, Clock clock) throws GeneralSecurityException, IOException {

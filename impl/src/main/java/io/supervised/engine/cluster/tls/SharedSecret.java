@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -26,6 +29,7 @@ public final class SharedSecret implements Credentials {
   private final SecretSource text;
   private final String cluster;
   private final Clock clock;
+  private final Map<String, SecretKeySpec> keys = new HashMap<>();
 
   private interface SecretSource {
     String read() throws IOException;
@@ -63,21 +67,32 @@ public final class SharedSecret implements Credentials {
     if (!isLongEnough(present)) {
       throw new IOException("the secret is too short; it needs " + REQUIREMENTS);
     }
-    return new DailyContent(splitSecrets(present), cluster, LocalDate.now(clock), clock);
+    return new DailyContent(this, splitSecrets(present), LocalDate.now(clock));
+  }
+
+  /** Derives only the keys of new secrets: a derivation takes about a second, and the node makes no connection meanwhile. */
+  synchronized List<SecretKeySpec> keysOf(List<String> secrets) throws GeneralSecurityException {
+    keys.keySet().retainAll(secrets);
+    for (String secret : secrets) {
+      if (!keys.containsKey(secret)) {
+        keys.put(secret, SecretAuthority.derive(secret, cluster));
+      }
+    }
+    return secrets.stream().map(keys::get).toList();
   }
 
   /** The input for one day's certificates. */
-  private record DailyContent(List<String> secrets, String cluster, LocalDate day, Clock clock)
+  private record DailyContent(SharedSecret source, List<String> secrets, LocalDate day)
       implements Content {
 
     @Override
     public SSLContext context(String node) throws GeneralSecurityException, IOException {
-      return SecretAuthority.of(secrets, cluster).context(node, clock);
+      return new SecretAuthority(source.keysOf(secrets)).context(node, source.clock);
     }
 
     @Override
     public String toString() {
-      return "secret of cluster " + cluster + " on " + day;
+      return "secret of cluster " + source.cluster + " on " + day;
     }
   }
 }

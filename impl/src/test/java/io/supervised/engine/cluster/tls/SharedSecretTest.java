@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,17 @@ class SharedSecretTest {
   @Test
   void nodes_with_the_same_secret_can_communicate() throws Exception {
     assertThat(TlsExchange.between(node(SECRET, CLOCK), MEMBER)).isEqualTo(GOOD);
+  }
+
+  @Test
+  void a_rotation_derives_each_key_once() throws Exception {
+    SharedSecret source = SharedSecret.of(SECRET, "shop", CLOCK);
+    List<SecretKeySpec> before = source.keysOf(List.of(SECRET, OTHER));
+
+    List<SecretKeySpec> after = source.keysOf(List.of(OTHER, SECRET));
+
+    assertThat(after.get(0)).isSameAs(before.get(1)).isNotEqualTo(before.get(0));
+    assertThat(after.get(1)).isSameAs(before.get(0));
   }
 
   @Test
