@@ -4,7 +4,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildRegistry;
@@ -33,7 +33,10 @@ public final class StrandedMessages {
   private final ChildRegistry registry;
   private final Executor scanner;
   private final AtomicBoolean scanning = new AtomicBoolean();
-  private volatile List<Member> scannedFor = List.of();
+
+  /** An epoch, not its members, because a node can join and leave between two checks. */
+  private volatile Epoch scannedFor = Epoch.NONE;
+
   private volatile NavigableMap<String, Outbox> stranded = new TreeMap<>();
 
   private record Outbox(int messages, Instant since) {}
@@ -49,7 +52,7 @@ public final class StrandedMessages {
   /** Scans after a change of membership. To be called periodically. */
   public void check() {
     State now = state.get();
-    if (!scannedFor.equals(now.members())
+    if (!scannedFor.equals(now.base())
         && names.beans().stream().anyMatch(SupervisedBean::everyNode)
         && now.hasQuorum()
         && registry.isOpen()
@@ -62,7 +65,7 @@ public final class StrandedMessages {
     try {
       NavigableMap<String, Outbox> before = stranded;
       stranded = now.members().get(0).id().equals(now.self().id()) ? scan(now) : new TreeMap<>();
-      scannedFor = now.members();
+      scannedFor = now.base();
       if (!before.keySet().containsAll(stranded.keySet())) {
         problem().ifPresent(problem -> EngineLog.LOG.warn(problem.message()));
       }
