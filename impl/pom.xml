@@ -263,8 +263,9 @@
             </goals>
             <phase>process-classes</phase>
             <configuration>
-              <target>
-                <exec executable="git" dir="${project.basedir}/.." outputproperty="source.commit" errorproperty="git.error" resultproperty="git.result" failifexecutionfails="false">
+              <target xmlns:if="ant:if">
+                <available file="${project.basedir}/../.git" property="git.repository" />
+                <exec if:set="git.repository" executable="git" dir="${project.basedir}/.." outputproperty="source.commit" errorproperty="git.error" resultproperty="git.result" failifexecutionfails="false">
                   <arg line="--git-dir=.git rev-parse --verify --quiet HEAD" />
                 </exec>
                 <property name="source.commit" value="" />
