@@ -4,6 +4,7 @@ import io.supervised.ClusterNode;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildEvent;
@@ -117,23 +118,35 @@ public final class ClusterObservers {
   }
 
   /** Lets the container notify the observer only of the events that the supervisor fires. */
-  static <T> void restrict(ProcessObserverMethod<T, ?> event) {
+  static <T> void restrict(ProcessObserverMethod<T, ?> event, AbandonedTransactions transactions) {
     ObserverMethod<T> observer = event.getObserverMethod();
     event.configureObserverMethod().notifyWith(context -> {
       if (hasKind(context.getMetadata().getQualifiers())) {
-        tell(observer, context, observer::notify);
+        tell(observer, context, isolated(observer, transactions));
       }
     });
   }
 
   /** Wraps the observer if it can receive cluster events. */
-  static <T> void guard(ProcessObserverMethod<T, ?> event) {
+  static <T> void guard(ProcessObserverMethod<T, ?> event, AbandonedTransactions transactions) {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (mayHear(observer) && !isForwarder(observer)) {
       event
           .configureObserverMethod()
-          .notifyWith(context -> tell(observer, context, observer::notify));
+          .notifyWith(context -> tell(observer, context, isolated(observer, transactions)));
     }
+  }
+
+  /** The application's own events stay in the transaction of the code that fires them. */
+  private static <T> Consumer<EventContext<T>> isolated(
+      ObserverMethod<T> observer, AbandonedTransactions transactions) {
+    return context -> {
+      if (hasKind(context.getMetadata().getQualifiers())) {
+        transactions.notify(observer, () -> observer.notify(context));
+      } else {
+        observer.notify(context);
+      }
+    };
   }
 
   /**

@@ -55,7 +55,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     this.eventFields = ChildBoundEvent.fieldsOf(type);
     this.supervisorFields = ChildBoundSupervisor.fieldsOf(type);
     this.requests = new RequestContexts(container);
-    this.transactions = new AbandonedTransactions(container, type);
+    this.transactions = new AbandonedTransactions(container);
   }
 
   @Override
@@ -112,7 +112,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   }
 
   private <V extends @Nullable Object> V inContexts(Callable<V> work) throws Exception {
-    return contexts.in(() -> requests.in(() -> transactions.rolledBackAfter(work)));
+    return contexts.in(() -> requests.in(() -> transactions.rolledBackAfter(type, work)));
   }
 
   /** Rethrows the exceptions of reflection unchanged. */

@@ -10,6 +10,7 @@ import io.supervised.cdi.inject.SupervisedPoints;
 import io.supervised.cdi.inject.SupervisorPoints;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.telemetry.HealthProbes;
+import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.event.ClusterWide;
@@ -51,9 +52,11 @@ final class ExtensionState {
 
   private @Nullable BeanManager container;
   private @Nullable ClassLoader loader;
+  private @Nullable AbandonedTransactions transactions;
 
   void begin(BeanManager manager, @Nullable ClassLoader application) {
     container = manager;
+    transactions = new AbandonedTransactions(manager);
     loader = application == null ? ExtensionState.class.getClassLoader() : application;
   }
 
@@ -101,11 +104,11 @@ final class ExtensionState {
     boolean ofChildren = deployment.isSupervised(bean) && method != null && !method.isStatic();
     Class<? extends Annotation> scope = scopes.getOrDefault(bean, Dependent.class);
     if (!ofChildren && runtime.subscribe(event.getObserverMethod(), scope, usesMetadata)) {
-      ClusterObservers.restrict(event);
+      ClusterObservers.restrict(event, requireNonNull(transactions));
     } else if (deployment.isSupervised(bean)) {
       ClusterObservers.handOn(event, bean, this::supervisor);
     } else {
-      ClusterObservers.guard(event);
+      ClusterObservers.guard(event, requireNonNull(transactions));
     }
   }
 

@@ -2,7 +2,6 @@ package io.supervised.cdi.broadcast;
 
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
-import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.delivery.DurableObservers;
@@ -80,33 +79,23 @@ public final class ApplicationEvents {
   /** The contexts are those of the application, in which the observers run. */
   public Subscriptions subscriptions(
       BeanManager container, Executor contexts, DurableObservers durable) {
-    RequestContexts requests = new RequestContexts(container);
+    ObserverContexts isolated = new ObserverContexts(container, contexts);
     return new Subscriptions(
         observers.stream()
             .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
             .map(observer -> new Subscriptions.Observer(
                 observer.getBeanClass().getName(),
                 tagsOf(observer).orElseThrow(),
-                event -> notifyOrLog(observer, event, contexts, requests)))
+                event -> notifyOrLog(observer, event, isolated)))
             .toList(),
         Set.copyOf(types),
         durable);
   }
 
-  @SuppressWarnings("unchecked") // the tags have matched the event to the observed type
-  static void notify(
-      ObserverMethod<?> observer, Object event, Executor contexts, RequestContexts requests) {
-    Notification notification = new Notification(event, observer.getObservedQualifiers());
-    contexts.execute(() -> requests.get(() -> {
-      ((ObserverMethod<Object>) observer).notify(notification);
-      return event;
-    }));
-  }
-
   private static void notifyOrLog(
-      ObserverMethod<?> observer, Object event, Executor contexts, RequestContexts requests) {
+      ObserverMethod<?> observer, Object event, ObserverContexts contexts) {
     try {
-      notify(observer, event, contexts, requests);
+      contexts.notify(observer, event);
     } catch (RuntimeException | Error failed) {
       ExtensionLog.LOG.observerFailed(
           observer.getBeanClass().getName(), event.getClass().getName(), failed);

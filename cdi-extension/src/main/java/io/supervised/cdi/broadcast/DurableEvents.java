@@ -1,7 +1,6 @@
 package io.supervised.cdi.broadcast;
 
 import io.supervised.cdi.inject.CreationContext;
-import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.event.ClusterWide;
@@ -96,14 +95,13 @@ public final class DurableEvents {
 
   /** The contexts are those of the application, in which the observers run. */
   public DurableObservers observers(BeanManager container, Executor contexts) {
-    RequestContexts requests = new RequestContexts(container);
+    ObserverContexts isolated = new ObserverContexts(container, contexts);
     return new DurableObservers(
         observers.stream()
             .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
             .map(observer -> new DurableObservers.Observer(
                 ApplicationEvents.tagsOf(observer).orElseThrow(),
-                (event, delivery) -> notify(
-                    delivery, () -> ApplicationEvents.notify(observer, event, contexts, requests))))
+                (event, delivery) -> notify(delivery, () -> isolated.notify(observer, event))))
             .toList(),
         Set.copyOf(types),
         event -> tags.ofEvent(event, event.getClass(), Set.of()));

@@ -4,6 +4,7 @@ import io.supervised.CallerIdentity;
 import io.supervised.cdi.config.ContextOptions;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
+import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.node.options.Configuration;
@@ -48,6 +49,7 @@ public final class CallContexts {
   private final Collection<Class<?>> beans;
   private final RequestContexts requests;
   private final ApplicationContexts contexts;
+  private final AbandonedTransactions transactions;
   private final ThreadIdentity user = new ThreadIdentity(() -> participants().users());
   private final RoleRules rules = new RoleRules();
 
@@ -62,6 +64,7 @@ public final class CallContexts {
       Collection<Class<?>> beans,
       ApplicationContexts contexts) {
     this.contexts = contexts;
+    this.transactions = new AbandonedTransactions(container);
     this.options = options;
     this.container = container;
     this.beans = beans;
@@ -80,6 +83,7 @@ public final class CallContexts {
   /** Looks up the application's beans, so that a mistake fails the start instead of the first call. */
   public void start() {
     var unused = participants();
+    transactions.checkCallbacks();
   }
 
   private Participants participants() {
@@ -192,6 +196,11 @@ public final class CallContexts {
     @Override
     public boolean needsCallerThread() {
       return requests.isActive();
+    }
+
+    @Override
+    public void afterCallback() {
+      transactions.afterCallback();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.definition.ScheduleMapper;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.RequestContexts;
+import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ClusterSupervisor;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.Bean;
@@ -39,6 +40,7 @@ final class QuarkusAdapter implements ContainerAdapter {
   private final ClassLoader loader;
   private final Supplier<ClusterSupervisor> supervisor;
   private final RequestContexts requests;
+  private final AbandonedTransactions transactions;
   private final Map<ObserverMethod<?>, List<Method>> childMethods = new ConcurrentHashMap<>();
 
   QuarkusAdapter(
@@ -46,6 +48,7 @@ final class QuarkusAdapter implements ContainerAdapter {
     this.loader = loader;
     this.supervisor = supervisor;
     this.requests = new RequestContexts(container);
+    this.transactions = new AbandonedTransactions(container);
   }
 
   @Override
@@ -93,7 +96,8 @@ final class QuarkusAdapter implements ContainerAdapter {
       EventContext<Object> notification,
       Consumer<Throwable> failures) {
     try {
-      requests.in(Executors.callable(() -> observer.notify(notification)));
+      requests.in(Executors.callable(
+          () -> transactions.notify(observer, () -> observer.notify(notification))));
     } catch (Exception | Error failed) {
       failures.accept(failed);
     }

@@ -30,6 +30,14 @@ interface TransactionLog extends BasicLogger {
           + " thread may join it. Check the cause")
   void notRolledBack(String bean, @Cause Throwable cause);
 
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 7043,
+      value =
+          "A dependent stage, condition or subscriber left a transaction open on the thread %s, so the node rolls it back."
+              + " Commit or roll back each UserTransaction in the method that begins it")
+  void leftOpenByCallback(String thread);
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7042,

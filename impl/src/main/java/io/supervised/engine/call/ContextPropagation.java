@@ -34,6 +34,9 @@ public interface ContextPropagation {
     return false;
   }
 
+  /** Releases what a callback of the application has left bound to the current thread, before that runs another task. Must not throw. */
+  default void afterCallback() {}
+
   /** An applied context. */
   interface Scope extends AutoCloseable {
     @Override

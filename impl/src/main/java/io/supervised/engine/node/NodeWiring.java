@@ -199,6 +199,7 @@ public final class NodeWiring {
         supervision.serverExecutor(),
         plan.loader(),
         timer.executor());
+    threads.afterEachCallback(configuration.calls().propagation()::afterCallback);
     lifecycle.onStop(Stage.THREADS, threads::close);
     EventDispatcher events =
         new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);

@@ -42,6 +42,7 @@ public final class ChildThreads implements AutoCloseable {
   private final ClassLoader loader;
   private final Optional<ChildExecutors> managedExecutors;
   private final AtomicLong numbers = new AtomicLong();
+  private volatile Runnable afterCallback = () -> {};
 
   /**
    * Creates pools that start their threads on demand.
@@ -132,9 +133,20 @@ public final class ChildThreads implements AutoCloseable {
     return this::callBack;
   }
 
+  /** Sets what cleans a thread after each callback. Called before any child starts. */
+  public void afterEachCallback(Runnable cleanUp) {
+    afterCallback = cleanUp;
+  }
+
   private void callBack(Runnable task) {
     try {
-      callbacks.executeLater(task);
+      callbacks.executeLater(() -> {
+        try {
+          task.run();
+        } finally {
+          afterCallback.run();
+        }
+      });
     } catch (RejectedExecutionException ended) {
       // the waiting caller must be notified, and this thread may be one that must not block
       runAfterShutdown(task);
