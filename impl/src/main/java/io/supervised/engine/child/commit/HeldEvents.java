@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Holds the cluster-wide events of one activation until they are committed, and releases them in the order in which they were fired.
  *
  * <p>An event belongs to the call on whose thread it is fired. Any other event shares the fate of the state: it joins the call that has the
- * turn, or is committed in a turn of its own. Thread-safe.
+ * turn, or is committed in a turn of its own. The events of an entity that does not exist yet wait for its creation, and end with the
+ * activation otherwise. Thread-safe.
  */
 public final class HeldEvents {
 
@@ -94,7 +95,7 @@ public final class HeldEvents {
   }
 
   private void scheduleFlush(boolean due) {
-    if (due && !flushScheduled && !unowned.isEmpty()) {
+    if (due && !flushScheduled && !unowned.isEmpty() && !child.creation().isPending()) {
       flushScheduled = true;
       child.runInTurn(this::flush);
     }
@@ -212,13 +213,13 @@ public final class HeldEvents {
     }
 
     void commit() {
-      if (!events.isEmpty()) {
+      if (hasEventsToRelease()) {
         settle(events, !child.hasFailed());
       }
     }
 
     void commitAfter(CompletionStage<WriteOutcome> write) {
-      if (!events.isEmpty()) {
+      if (hasEventsToRelease()) {
         List<Held> written = events;
         events = new ArrayList<>();
         countAwaitedWrite(1);
@@ -226,6 +227,17 @@ public final class HeldEvents {
             .thenAccept(outcome -> settle(written, outcome.isSafe()))
             .whenComplete((settled, failed) -> countAwaitedWrite(-1));
       }
+    }
+
+    /** Leaves the events of an entity that does not exist yet to the commit that creates it. */
+    private boolean hasEventsToRelease() {
+      if (child.creation().isPending()) {
+        synchronized (owner()) {
+          unowned.addAll(0, events);
+          events.clear();
+        }
+      }
+      return !events.isEmpty();
     }
 
     /** Leaves the events to the next commit, without asking for one. */

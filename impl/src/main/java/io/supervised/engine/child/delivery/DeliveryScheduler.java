@@ -236,13 +236,14 @@ public final class DeliveryScheduler {
     }
   }
 
-  /** The next activation continues from the record. A terminated child has none, so its outbox is drained from memory. */
+  /** The next activation continues from the record. A terminated child has none, so its outbox is drained from memory, unless its
+   * entity was never created. */
   public synchronized void end() {
     ended = true;
     cancelTimer();
     Backlog last = keeper.ledger().read(keeper.checkpoint()).backlog();
     boolean losesReminders = Ledger.losesReminders(keeper.checkpoint());
-    if (last.outgoing() > 0 || losesReminders) {
+    if ((last.outgoing() > 0 || losesReminders) && !context.creation().isPending()) {
       var unused = child
           .plan()
           .state()
