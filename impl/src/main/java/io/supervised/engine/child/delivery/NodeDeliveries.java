@@ -82,6 +82,7 @@ public final class NodeDeliveries {
   private final LossReport evictedKeys;
   private final LossReport missingPages;
   private final LossReport delayed;
+  private final ObserverTurns observerTurns = new ObserverTurns();
   private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Transport transport;
   private volatile @Nullable Directory directory;
@@ -132,6 +133,10 @@ public final class NodeDeliveries {
 
   public DurableObservers observers() {
     return observers;
+  }
+
+  ObserverTurns observerTurns() {
+    return observerTurns;
   }
 
   /** Whether a receiver that no longer exists is known to have applied a message. */

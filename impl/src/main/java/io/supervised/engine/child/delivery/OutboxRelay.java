@@ -15,9 +15,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -104,7 +105,7 @@ final class OutboxRelay {
 
   private void send(Attempt attempt) {
     long begun = node.clock().millis();
-    var unused = deliver(attempt.message).whenComplete((nothing, failure) -> {
+    var unused = deliver(attempt.message, child::isRunning).whenComplete((nothing, failure) -> {
       if (failure != null && !child.isRunning()) {
         return;
       }
@@ -120,20 +121,18 @@ final class OutboxRelay {
     });
   }
 
-  private CompletionStage<?> deliver(PendingMessage message) {
+  /** An event that is no longer wanted when its turn comes fails: the next activation has it too, and may have delivered later ones. */
+  private CompletionStage<?> deliver(PendingMessage message, BooleanSupplier wanted) {
     if (!(message.route() instanceof Route.ToObservers route)) {
       return node.transport().deliver(message);
     }
-    CompletableFuture<Boolean> observed = new CompletableFuture<>();
-    threads.callbacks().execute(() -> {
-      try {
-        notifyObservers(message, route);
-      } catch (RuntimeException | Error failed) {
-        observed.completeExceptionally(failed);
+    Runnable notification = () -> {
+      if (!wanted.getAsBoolean()) {
+        throw new CancellationException();
       }
-      observed.complete(true);
-    });
-    return observed;
+      notifyObservers(message, route);
+    };
+    return node.observerTurns().take(child.plan().name(), notification, threads.callbacks());
   }
 
   private void notifyObservers(PendingMessage stored, Route.ToObservers route) {
@@ -203,7 +202,7 @@ final class OutboxRelay {
   }
 
   private void drain(List<PendingMessage> messages, int next) {
-    var unused = deliver(messages.get(next)).whenComplete((nothing, failure) -> {
+    var unused = deliver(messages.get(next), () -> true).whenComplete((nothing, failure) -> {
       if (failure != null) {
         node.dropped(child.plan().name(), messages.size() - next);
       } else if (next + 1 < messages.size()) {
