@@ -72,6 +72,11 @@ record RoutingTable(
   }
 
   @Override
+  public boolean confirmAbsence(String child) {
+    return segments.confirmAbsence(child);
+  }
+
+  @Override
   public boolean startsOnDemand(String child, Predicate<Class<?>> called) {
     return !RegistrarNames.isRegistrar(child) && onDemand.get().begin(child, called);
   }

@@ -12,7 +12,6 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names of a segment: those that run here or should, each with its {@link ChildController}, and those that have
- * only an entry. Not thread-safe, except for {@link #controller} and {@link #entry}.
+ * only an entry. Not thread-safe, except where stated.
  */
 final class KnownNames {
 
@@ -53,7 +52,7 @@ final class KnownNames {
   private final Map<String, ChildEntry> inactive = new ConcurrentHashMap<>();
 
   /** The names whose tombstones this holder has written without learning that all members have them. */
-  private final Set<String> unconfirmed = new HashSet<>();
+  private final Set<String> unconfirmed = ConcurrentHashMap.newKeySet();
 
   private final EvictedNames evicted;
 
@@ -95,13 +94,23 @@ final class KnownNames {
     return child == null ? inactive.get(name) : child.entry();
   }
 
-  /** Whether all members have the tombstone of a name, which this holder knows only if it has written it. */
+  /** Whether all members have the tombstone of a name, which this holder knows only if it has written it. For any thread. */
   boolean hasReplicatedTombstone(String name) {
     ChildEntry entry = inactive.get(name);
     return entry != null
         && !children.containsKey(name)
         && !unconfirmed.contains(name)
         && grant.owns(entry.written().grant());
+  }
+
+  /** Whether a name has a tombstone that the next holder may lack. For any thread. */
+  boolean hasUnconfirmedTombstone(String name) {
+    ChildController child = children.get(name);
+    ChildEntry entry = child == null ? inactive.get(name) : child.entry();
+    return entry != null
+        && entry.desired() instanceof DesiredState.Ended
+        && !entry.decided().equals(Version.NONE)
+        && !(child == null ? hasReplicatedTombstone(name) : child.isReplicated());
   }
 
   /** Includes the children that are still stopping, which are no longer wanted either. */
@@ -258,13 +267,15 @@ final class KnownNames {
   void dropIfFinished(ChildController child) {
     if (child.isFinished()) {
       starts = Math.max(starts, child.activation().starts());
-      inactive.put(child.name(), child.entry()); // first, so that a concurrent reader finds it
-      children.remove(child.name());
+
       if (child.isReplicated() || child.entry().isPassivated()) {
         unconfirmed.remove(child.name());
       } else {
         unconfirmed.add(child.name());
       }
+      // A concurrent reader that misses the controller must find its facts.
+      inactive.put(child.name(), child.entry());
+      children.remove(child.name());
       evicted.onInactive(child.name(), child.entry());
     }
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current decision about a name, whether all members know of it, and the replies that wait for that. Not
- * thread-safe, except for {@link #entry}.
+ * thread-safe, except for {@link #entry} and {@link #isReplicated}.
  */
 final class ReplicatedDecision {
 
@@ -32,7 +32,8 @@ final class ReplicatedDecision {
   /** The first write of the decision under this grant; once that is known to all members, so is the decision. */
   private @Nullable Version announced;
 
-  private boolean replicated;
+  /** Cleared before the entry changes, so that no other thread takes a new decision for a replicated one. */
+  private volatile boolean replicated;
 
   /** Whether the last write may have missed a member. A merge of data grids does not always carry it over. */
   private boolean partial;
@@ -91,8 +92,8 @@ final class ReplicatedDecision {
    * Adopts a newer decision or write of another holder; callers that wait for the previous decision have to ask again.
    */
   void adopt(ChildEntry newer) {
-    entry = newer;
     replicated = newer.decided().equals(Version.NONE);
+    entry = newer;
     announced = null;
     abortPendingReplies();
   }

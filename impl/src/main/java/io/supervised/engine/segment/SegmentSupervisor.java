@@ -82,6 +82,18 @@ public final class SegmentSupervisor {
     return known == null || known.isPassivated() || known.desired() instanceof DesiredState.Ended;
   }
 
+  /** Whether a child is terminated, but could come back after a failover, because not all members are known to have its tombstone. For any thread. */
+  public boolean isEndUnconfirmed(String child) {
+    return names.hasUnconfirmedTombstone(child);
+  }
+
+  /** Replicates the tombstone of a child, unless that is done or in flight. */
+  public void confirmEnd(String child) {
+    if (mayDecide() && isEndUnconfirmed(child)) {
+      var unused = replyWhenReplicated(child, Reply.of(Registrar.Kind.ABSENT));
+    }
+  }
+
   /** Whether a child runs, is passivated with its specification, or may be evicted; for any thread. */
   public boolean mayActivate(String child) {
     ChildEntry known = known(child);

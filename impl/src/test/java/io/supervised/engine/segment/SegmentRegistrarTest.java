@@ -228,6 +228,25 @@ class SegmentRegistrarTest {
   // ---- terminating
 
   @Test
+  void a_termination_is_unconfirmed_until_this_holder_has_replicated_it() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    assertThat(fixture.segment.isEndUnconfirmed("x")).isFalse();
+    fixture.terminate("x", 2);
+    assertThat(fixture.segment.isEndUnconfirmed("x")).isTrue();
+    fixture.replicate();
+    assertThat(fixture.segment.isEndUnconfirmed("x")).isFalse();
+
+    SegmentFixture next = new SegmentFixture(2);
+    next.registry.putAll(fixture.registry);
+    next.open();
+    next.segment.confirmEnd("x");
+    assertThat(next.segment.isEndUnconfirmed("x")).isTrue();
+    next.replicate();
+    assertThat(next.segment.isEndUnconfirmed("x")).isFalse();
+    assertThat(next.segment.isEndUnconfirmed("unknown")).isFalse();
+  }
+
+  @Test
   void a_termination_completes_once_it_is_replicated_and_the_child_has_stopped() {
     SegmentFixture fixture = SegmentFixture.started("x");
     fixture.slowToStop = true;

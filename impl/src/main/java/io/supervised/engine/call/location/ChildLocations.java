@@ -26,6 +26,11 @@ public interface ChildLocations {
   /** Whether the child definitely does not exist, which this node knows only if it is responsible for the name. */
   boolean isKnownAbsent(String child);
 
+  /** Whether a caller may learn that a child is {@linkplain #isKnownAbsent absent}. If its termination can still be lost, this node replicates that first. */
+  default boolean confirmAbsence(String child) {
+    return true;
+  }
+
   /**
    * Starts an absent child if its bean is started on demand. Returns whether it is starting; the call then waits for
    * it.

@@ -409,6 +409,16 @@ public final class SegmentHost implements AutoCloseable {
     return present != null && present.lacks(child);
   }
 
+  /** Whether the absence of a child that this node {@link #lacks} would survive a failover. If not, the holder begins to replicate it. */
+  public boolean confirmAbsence(String child) {
+    SegmentSupervisor present = find(reader.segmentOf(child));
+    if (present != null && present.isEndUnconfirmed(child)) {
+      threads.execute(() -> present.confirmEnd(child));
+      return false;
+    }
+    return present != null;
+  }
+
   /** The reason why a child of this node's segments was given up; empty if it is not known to be. */
   public Optional<String> givenUpReason(String child) {
     SegmentSupervisor present = find(reader.segmentOf(child));
