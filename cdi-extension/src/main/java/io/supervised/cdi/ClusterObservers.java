@@ -118,7 +118,8 @@ public final class ClusterObservers {
   }
 
   /** Lets the container notify the observer only of the events that the supervisor fires. */
-  static <T> void restrict(ProcessObserverMethod<T, ?> event, AbandonedTransactions transactions) {
+  static <T> void restrict(
+      ProcessObserverMethod<T, ?> event, Supplier<AbandonedTransactions> transactions) {
     ObserverMethod<T> observer = event.getObserverMethod();
     event.configureObserverMethod().notifyWith(context -> {
       if (hasKind(context.getMetadata().getQualifiers())) {
@@ -128,7 +129,8 @@ public final class ClusterObservers {
   }
 
   /** Wraps the observer if it can receive cluster events. */
-  static <T> void guard(ProcessObserverMethod<T, ?> event, AbandonedTransactions transactions) {
+  static <T> void guard(
+      ProcessObserverMethod<T, ?> event, Supplier<AbandonedTransactions> transactions) {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (mayHear(observer) && !isForwarder(observer)) {
       event
@@ -139,10 +141,10 @@ public final class ClusterObservers {
 
   /** The application's own events stay in the transaction of the code that fires them. */
   private static <T> Consumer<EventContext<T>> isolated(
-      ObserverMethod<T> observer, AbandonedTransactions transactions) {
+      ObserverMethod<T> observer, Supplier<AbandonedTransactions> transactions) {
     return context -> {
       if (hasKind(context.getMetadata().getQualifiers())) {
-        transactions.notify(observer, () -> observer.notify(context));
+        transactions.get().notify(observer, () -> observer.notify(context));
       } else {
         observer.notify(context);
       }

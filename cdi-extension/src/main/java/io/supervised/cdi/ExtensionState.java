@@ -104,12 +104,17 @@ final class ExtensionState {
     boolean ofChildren = deployment.isSupervised(bean) && method != null && !method.isStatic();
     Class<? extends Annotation> scope = scopes.getOrDefault(bean, Dependent.class);
     if (!ofChildren && runtime.subscribe(event.getObserverMethod(), scope, usesMetadata)) {
-      ClusterObservers.restrict(event, requireNonNull(transactions));
+      ClusterObservers.restrict(event, this::transactions);
     } else if (deployment.isSupervised(bean)) {
       ClusterObservers.handOn(event, bean, this::supervisor);
     } else {
-      ClusterObservers.guard(event, requireNonNull(transactions));
+      ClusterObservers.guard(event, this::transactions);
     }
+  }
+
+  /** Resolved at each notification, because OpenWebBeans announces the observers of extensions before discovery begins. */
+  private AbandonedTransactions transactions() {
+    return requireNonNull(transactions, "the container has not begun discovery");
   }
 
   void remember(InjectionPoint point) {
