@@ -13,7 +13,7 @@ public interface FormatGate {
   int BASELINE = 4;
 
   /** The level of this release. A format names its own level, never this constant. */
-  int CURRENT = 4;
+  int CURRENT = 5;
 
   int level();
 
