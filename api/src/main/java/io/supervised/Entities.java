@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * throw {@link NotExecutedException} if this node is not running, has lost quorum, or cannot give a current answer within
  * {@code supervised.call.deadline}.
  *
- * <p>The calls, lookups and deletions of one entity are linearizable; {@code ids} and {@code count} are not, and include a deleted entity
- * until its durable events are delivered. If the class has a {@link Creates} method, only calls to such methods create an entity.
+ * <p>The calls, lookups and deletions of one entity are linearizable; {@code ids} and {@code count} are not, but omit every entity
+ * whose deletion was acknowledged before they began. If the class has a {@link Creates} method, only calls to such methods create an entity.
  *
  * @param <T> the entity class or one of its interfaces
  */
@@ -125,7 +125,8 @@ public interface Entities<T> {
 
   /**
    * Deletes an entity with its state, reminders and idempotency keys, with the guarantees of {@link Supervisor#terminateChild}. It never
-   * creates the entity, and activates it only if it may have undelivered durable events. The id can be used again, and then starts with an
+   * creates the entity, and activates it only if it may have undelivered durable events or the application observes
+   * {@link io.supervised.event.EntityEnded}. The id can be used again, and then starts with an
    * empty state. One invocation deletes at most one entity, even across a failover.
    *
    * @param id the id

@@ -26,8 +26,8 @@ import java.lang.annotation.Target;
  *   <li>The node that runs the child delivers its events one at a time, in the order in which they were fired, to all matching observers in the
  *       order of their priorities. Observers run in a request context, outside the child's turn, and without the caller's user or transaction.
  *   <li>Events survive whatever the state survives, and also the deletion of their child. After a failover or an exception, observers can receive
- *       events again. {@link EventDelivery#id()} identifies a repetition. An observer that still runs when its child moves to another node can
- *       finish after later events.
+ *       events again. {@link EventDelivery#id()} identifies a repetition. Later events wait for a running observer, also after a restart, a move
+ *       or a deletion. Only on a node that has left the cluster can it finish after them, which {@link EventDelivery#number()} reveals.
  *   <li>If an observer throws, the event is repeated for all its observers and finally parked, according to the child's
  *       {@link io.supervised.DeliveryPolicy}. The child's later events wait behind it.
  *   <li>An observer without this qualifier is notified by the container during {@code fire}, as for any event, and so before the commit.

@@ -63,6 +63,11 @@ record ChildReporter(
   }
 
   @Override
+  public CompletionStage<Boolean> ending(LiveChild child) {
+    return segments.get().ending(child);
+  }
+
+  @Override
   public CompletionStage<OptionalLong> use(LiveChild child) {
     return segments.get().use(child);
   }

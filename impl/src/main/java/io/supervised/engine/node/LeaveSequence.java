@@ -67,6 +67,16 @@ record LeaveSequence(
     }
   }
 
+  /** The next activations of the children wait for this node's observers only while it is a member, and the observers may still make calls. */
+  void awaitObservers() {
+    Duration timeout = configuration.childStopTimeout();
+    CompletableFuture<Void> idle = children.deliveries().observerTurns().whenIdle();
+    var unused = idle.whenComplete((none, failure) -> loop.wake());
+    if (!loop.awaitUninterruptibly(state -> idle.isDone(), timeout)) {
+      EngineLog.LOG.observersNotEnded(node, timeout);
+    }
+  }
+
   /** Completes the calls in flight, so that none has an unknown outcome because this node left before it was answered. */
   void endCalls() {
     // The stopped children have returned the one-way calls of this node, which must reach their

@@ -305,6 +305,7 @@ public final class Node {
     console.restore();
     leaving.handOff();
     leaving.stopChildren();
+    leaving.awaitObservers();
     parts.broadcaster.flush(); // the members acknowledge the end of the calls after these events
     leaving.endCalls();
     leaving.depart();

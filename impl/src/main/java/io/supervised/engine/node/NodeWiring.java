@@ -333,6 +333,7 @@ public final class NodeWiring {
     DueWakeup wakeup = passivation(memoryGuard());
     host.deliveries().lookUpIn(new ReceiverDirectory(names.beans(), directory, lookup, localName));
     host.deliveries().deliverEventsTo(plan.subscriptions().durable());
+    host.deliveries().observerTurns().askOtherNodes(survey::mayBeObserving);
     StrandedMessages stranded =
         new StrandedMessages(loop::state, names, registry, threads.internalCallbacks());
     host.deliveries().includeStranded(stranded::problem);

@@ -35,6 +35,9 @@ public interface NodeOperator {
   /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */
   CompletionStage<List<String>> saveStates();
 
+  /** Whether an observer of a durable event of this child runs on this node. From format level 5. */
+  CompletionStage<Boolean> isObserving(String child);
+
   NodeFacts facts();
 
   NodeActivity activity();

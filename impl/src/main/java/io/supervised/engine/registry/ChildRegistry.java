@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,6 +179,16 @@ public final class ChildRegistry implements AutoCloseable {
     archive.ifPresent(
         reader -> reader.purge(keys.stream().filter(RegistryKey::isPage).toList(), horizon));
     return skipped;
+  }
+
+  /** Those of some keys under which the data grid or the archive has a write that a horizon hides. One query reads all rows. */
+  public List<String> hiddenBy(TombstoneHorizon horizon, List<String> keys) {
+    Map<String, byte[]> rows = rows(keys);
+    return keys.stream()
+        .filter(key -> Stream.concat(gridFrame(key).stream(), Stream.ofNullable(rows.get(key)))
+            .anyMatch(frame ->
+                EntryCodec.read(key, frame).filter(horizon::isAfterWriteOf).isPresent()))
+        .toList();
   }
 
   /** Whether passivated children leave the heap, for a file or for the archive. */

@@ -1,9 +1,8 @@
 package io.supervised.engine.registry;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.registry.history.OperationIds;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -48,14 +47,14 @@ public sealed interface DesiredState {
       this(operation, false);
     }
 
-    /** Whether this is a passivated child whose start operation and specification were not recorded; see {@link Passivated#marker}. */
+    /** Whether this is a passivated child whose start operation and specification were not recorded; see {@link OperationIds#passivationOf}. */
     public boolean isLegacyPassivation() {
-      return Passivated.isMarker(operation);
+      return OperationIds.isPassivation(operation);
     }
 
     /** Whether this is the legacy passivation of the child that an operation has started. */
     public boolean isPassivationOf(UUID startId) {
-      return operation.equals(Passivated.marker(startId));
+      return operation.equals(OperationIds.passivationOf(startId));
     }
   }
 
@@ -76,15 +75,6 @@ public sealed interface DesiredState {
 
     public Passivated(UUID startId, StoredSpec spec) {
       this(startId, spec, PendingWork.NONE);
-    }
-
-    /** The level 1 release stores and requests a passivation as an {@link Ended} with this operation. */
-    public static UUID marker(UUID startId) {
-      return UUID.nameUUIDFromBytes((startId + " sleeps").getBytes(UTF_8));
-    }
-
-    public static boolean isMarker(UUID operation) {
-      return operation.version() == 3;
     }
   }
 

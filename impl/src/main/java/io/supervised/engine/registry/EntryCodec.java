@@ -11,6 +11,7 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.GroupStatus;
 import io.supervised.engine.registry.history.MoveHistory;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.registry.history.RecentTerminations;
 import io.supervised.engine.registry.history.SupervisionHistory;
 import java.io.IOException;
@@ -225,7 +226,7 @@ public final class EntryCodec {
     } else if (desired instanceof DesiredState.Passivated passivated) {
       // Release d8b219a reads this much, and ignores the trailing operation and specification.
       out.writeByte(ENDED);
-      out.writeUuid(DesiredState.Passivated.marker(passivated.startId()));
+      out.writeUuid(OperationIds.passivationOf(passivated.startId()));
     } else if (desired instanceof DesiredState.Placed placed) {
       out.writeByte(PLACED);
       out.writeInt(placed.segment());

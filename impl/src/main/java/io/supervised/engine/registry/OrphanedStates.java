@@ -1,5 +1,6 @@
 package io.supervised.engine.registry;
 
+import io.supervised.engine.registry.history.OperationIds;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +28,10 @@ final class OrphanedStates {
     }
   }
 
-  /** A declared child needs no entry, and neither do the receipts of a terminated one. No operation, and so no UUID with a version, owns them. */
+  /** A declared child needs no entry, and neither do the receipts of a terminated one.  */
   private static boolean isOfStartedChild(ChildEntry entry) {
     return entry.desired() instanceof DesiredState.SavedState saved
-        && saved.startId().version() != 0
+        && OperationIds.isOfOperation(saved.startId())
         && !saved.state().isNone();
   }
 

@@ -8,7 +8,7 @@ import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
-import io.supervised.engine.child.entity.Presence;
+import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
@@ -69,6 +69,10 @@ public final class Activation {
   private boolean outdated;
   private StartCause cause = StartCause.OTHER;
   private boolean woken;
+
+  /** Whether the start has yet to be reported, because its entity has not been created. */
+  private boolean unreported;
+
   private long starts;
 
   /** The pending work of the last state that this activation wrote; a child is saved before it is passivated. */
@@ -129,25 +133,27 @@ public final class Activation {
     return phase == Phase.ACTIVE ? Optional.ofNullable(token).map(record::event) : Optional.empty();
   }
 
-  /** As {@link ChildController#presence}. Only a child that another activation has left running must wait for its record. */
-  Presence presence() {
-    Optional<Presence> known = isRunning() && !isOfAnotherStart()
-        ? context.children().presence(name, requireNonNull(token))
-        : Optional.empty();
-    boolean isCreated =
-        !StartCause.isExplicitCreation(decision.startId()) || decision.startId().equals(created);
-    Presence presence = known.orElse(isCreated ? Presence.PRESENT : Presence.UNKNOWN);
-    if (presence == Presence.PRESENT) {
+  /** What is known about the record. Only a child that another activation has left running must wait until it is read. */
+  EntityRecord record() {
+    EntityRecord known = isRunning() && !isOfAnotherStart()
+        ? context.children().recordOf(name, requireNonNull(token))
+        : EntityRecord.UNKNOWN;
+    if (known == EntityRecord.IDLE || known == EntityRecord.RETAINED) {
       created = decision.startId();
     }
-    if (presence != Presence.UNKNOWN) {
-      return presence;
+    if (known != EntityRecord.UNKNOWN) {
+      return known;
     }
     return switch (cause) {
-      case WAKE -> Presence.PRESENT;
-      case FIRST_CALL -> Presence.UNCREATED;
-      case OTHER -> Presence.UNKNOWN;
+      case WAKE -> EntityRecord.RETAINED;
+      case FIRST_CALL -> EntityRecord.NONE;
+      case OTHER -> decision.startId().equals(created) ? EntityRecord.RETAINED : known;
     };
+  }
+
+  /** Called when the entity may have committed its termination. */
+  void forgetRecord() {
+    created = null;
   }
 
   /** The token of the last activation, or of the next one if there was none. */
@@ -216,13 +222,20 @@ public final class Activation {
     if (phase == Phase.STARTING && activation.equals(token)) {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
-      if (isForCall && context.storage().isArchived()) {
-        decision.reportUnversioned(record.report(ChildState.ACTIVE, activation));
-      } else {
-        report(ChildState.ACTIVE);
+      unreported = record() == EntityRecord.NONE;
+      if (!unreported) {
+        reportActive(activation, isForCall);
       }
       record.reportStarted(activation, startTime, before);
       startTime = Instant.EPOCH; // not read again
+    }
+  }
+
+  private void reportActive(Token activation, boolean isForCall) {
+    if (isForCall && context.storage().isArchived()) {
+      decision.reportUnversioned(record.report(ChildState.ACTIVE, activation));
+    } else {
+      report(ChildState.ACTIVE);
     }
   }
 
@@ -261,6 +274,7 @@ public final class Activation {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
       work = PendingWork.of(state);
+      reportCreation(activation);
       return withDueTime(
           notingState(context.states().write(name, stateEntry(state, unchangedSince))));
     }
@@ -274,6 +288,14 @@ public final class Activation {
             .whenReplicated()
             .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
         : WriteOutcome.SUPERSEDED.completed();
+  }
+
+  /** The report precedes the first state, as it does for any other child. */
+  private void reportCreation(Token activation) {
+    if (unreported && phase == Phase.ACTIVE && decision.entry().shouldRun()) {
+      reportActive(activation, true);
+    }
+    unreported = false;
   }
 
   /**

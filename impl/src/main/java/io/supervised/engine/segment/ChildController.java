@@ -4,7 +4,6 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.Token;
-import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -12,6 +11,7 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.MoveHistory;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.ArrayDeque;
@@ -165,6 +165,7 @@ public final class ChildController {
   public CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
     record.resetForNewStart(spec, entry());
     activation.setStartCause(StartCause.of(operation));
+    record.beginUsePeriod();
     return run(operation, spec, Reply.of(Kind.DONE));
   }
 
@@ -172,6 +173,7 @@ public final class ChildController {
   public CompletionStage<Reply> wake(Reply reply) {
     record.wake(spec());
     activation.setStartCause(StartCause.WAKE);
+    record.beginUsePeriod();
     return run(decision.startId(), spec(), reply);
   }
 
@@ -186,7 +188,6 @@ public final class ChildController {
   private CompletionStage<Reply> run(UUID operation, StoredSpec spec, Reply reply) {
     fresh = true;
     activation.markOutdated();
-    record.beginUsePeriod();
     ChildState first = context.node().canRunHere(spec) ? ChildState.STARTING : ChildState.MOVING;
     decision.make(
         new DesiredState.Started(operation, spec), record.report(first, activation.nextToken()));
@@ -215,6 +216,7 @@ public final class ChildController {
 
   /** Records a {@code DeferredTermination}, so that its repetition does not end a successor; replies once all members know. */
   public CompletionStage<Reply> recordTermination(UUID operation) {
+    activation.forgetRecord();
     record.addTermination(operation);
     decision.make(decision.desired(), entry().report());
     return replyWhenReplicated(Reply.of(Kind.DONE));
@@ -236,13 +238,30 @@ public final class ChildController {
         .thenApply(known -> known ? OptionalLong.of(until) : OptionalLong.empty());
   }
 
-  /** What is known about the existence of a child that should run. */
-  public Presence presence() {
-    Presence presence = activation.presence();
-    // The activation does not know yet of a use that has just been recorded.
-    return presence == Presence.OVERDUE && record.usedUntil() >= context.node().expiryClock()
-        ? Presence.PRESENT
-        : presence;
+  /** Marks an entity as expired and activates it if it is passivated, so that it can announce its end. Replies once all members know. */
+  public CompletionStage<Reply> expire() {
+    if (Existence.isExpiring(entry())) {
+      return replyWhenReplicated(Reply.of(Kind.DONE));
+    }
+    record.expire();
+    if (isWanted()) {
+      decision.make(decision.desired(), entry().report());
+      return replyWhenReplicated(Reply.of(Kind.DONE));
+    }
+    record.wake(spec());
+    activation.setStartCause(StartCause.WAKE);
+    return run(decision.startId(), spec(), Reply.of(Kind.DONE));
+  }
+
+  /** Makes the entry reveal that its entity may have committed its termination, and then replies once all members know. */
+  public CompletionStage<Reply> replyWhenEnding(Reply reply) {
+    activation.forgetRecord();
+    if (Existence.hasTerminations(entry()) && !Existence.isExpiring(entry())) {
+      return replyWhenReplicated(reply);
+    }
+    record.beginUsePeriod(); // for a successor that inherits this entry
+    return recordTermination(OperationIds.attemptOf(decision.startId()))
+        .thenApply(recorded -> recorded.kind() == Kind.DONE ? reply : recorded);
   }
 
   /** Answers the repetition of a termination, which must not wait for a later child of the name to stop. */

@@ -165,6 +165,10 @@ final class ChildRecord {
     return usedUntil != EntityFacts.UNTRACKED;
   }
 
+  void expire() {
+    usedUntil = EntityFacts.EXPIRED;
+  }
+
   /** The history of the child's moves. */
   MoveHistory moveHistory() {
     return moveHistory;

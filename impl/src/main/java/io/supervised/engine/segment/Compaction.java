@@ -1,5 +1,7 @@
 package io.supervised.engine.segment;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
@@ -112,6 +114,14 @@ final class Compaction {
     next = null;
     if (replicated) {
       List<String> purgeable = names.purgeable(horizon);
+      context
+          .storage()
+          .purgePages(
+              purgeable.stream()
+                  .filter(name ->
+                      !grant.owns(requireNonNull(names.entry(name)).decided().grant()))
+                  .toList(),
+              horizon);
       names.forget(purgeable);
       context.storage().purge(purgeable, horizon);
     }

@@ -1,8 +1,9 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.child.entity.Presence;
+import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.StoredSpec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +40,22 @@ public interface SegmentChildren {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
-  /** What an activation that has not ended knows about its entity; empty if there is none. */
-  default Optional<Presence> presence(String child, Token token) {
-    return Optional.empty();
+  /** What an activation that has not ended knows about the record of its entity. */
+  default EntityRecord recordOf(String child, Token token) {
+    return EntityRecord.RETAINED;
+  }
+
+  /** Whether the end of a child fires {@code EntityEnded}, which only its activation can commit. */
+  default boolean announcesEnd(StoredSpec spec) {
+    return false;
+  }
+
+  /** Reports that an entity ends without its {@code EntityEnded}. */
+  default void endNotAnnounced(String child) {}
+
+  /** As {@link io.supervised.engine.child.entity.EntityLife#expire}, but completed on the thread of the segments. */
+  default CompletionStage<Boolean> expire(String child, Token token) {
+    return CompletableFuture.completedStage(false);
   }
 
   /** Whether a child can have durable events that an activation on this node would deliver. */

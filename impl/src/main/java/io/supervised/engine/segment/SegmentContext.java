@@ -41,4 +41,8 @@ public record SegmentContext(
             ended.operation(), now + node.tombstoneRetention().toMillis()))
         : earlier;
   }
+
+  public boolean isEntity(StoredSpec spec) {
+    return node().bean(spec).filter(bean -> bean.entity().isPresent()).isPresent();
+  }
 }

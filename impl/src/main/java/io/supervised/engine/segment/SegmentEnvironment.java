@@ -64,8 +64,8 @@ public interface SegmentEnvironment {
     return null;
   }
 
-  /** Whether a passivated entity is due for deletion. */
-  default boolean hasExpired(ChildEntry passivated) {
+  /** Whether the last use that an entry records lies further back than the expiry time of its entity. */
+  default boolean isIdleTooLong(ChildEntry entry) {
     return false;
   }
 

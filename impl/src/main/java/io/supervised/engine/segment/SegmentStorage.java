@@ -31,6 +31,9 @@ public interface SegmentStorage {
   /** Removes tombstones from the registry. */
   void purge(List<String> children, TombstoneHorizon horizon);
 
+  /** Removes the pages of children that another holder has terminated, because it may have stopped before it could. */
+  default void purgePages(List<String> children, TombstoneHorizon horizon) {}
+
   /** The name under which a compaction writes its {@link TombstoneHorizon}. */
   default String horizonName() {
     return TombstoneHorizon.NAME;

@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
+import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
@@ -393,6 +394,19 @@ public final class SegmentSupervisor {
   /** The entry of a name; null if there is none, or it is {@linkplain #resolving not loaded}. For any thread. */
   public @Nullable ChildEntry known(String name) {
     return names.entry(name);
+  }
+
+  /** The phase of a {@linkplain #resolving loaded} name, by the latest decision of this holder. */
+  public Existence existence(String name) {
+    ChildEntry entry = known(name);
+    if (entry == null) {
+      return Existence.ABSENT;
+    }
+    ChildController controller = names.controller(name);
+    EntityRecord record = controller != null && controller.isWanted()
+        ? controller.activation().record()
+        : EntityRecord.UNKNOWN;
+    return Existence.of(entry, record, context.node().isIdleTooLong(entry));
   }
 
   /** Whether all members are known to have the tombstone of a name. */

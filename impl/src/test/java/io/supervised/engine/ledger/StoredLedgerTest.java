@@ -12,6 +12,7 @@ import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LifeFacts;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receipt;
 import io.supervised.engine.child.ledger.ReceiptPage;
@@ -169,6 +170,24 @@ class StoredLedgerTest {
     assertThat(receipt.check()).isEqualTo(after.fingerprint(pay, new Object[] {CHARGE}));
     assertThat(new StoredOutcomes(after, codec(NextShop.class)).replay("shop", "a", pay, receipt))
         .isEqualTo(CHARGE);
+  }
+
+  @Test
+  void a_later_release_reads_the_life_of_an_entity_in_ledger_format_5() throws Exception {
+    Snapshot record = new Snapshot(0, sample("ledger-5.record"));
+
+    assertThat(Ledger.of(record).life()).isEqualTo(new LifeFacts(1_798_625_000_000_007L, 2, true));
+    assertThat(Ledger.of(record).isFinished()).isFalse();
+    assertThat(Ledger.remainderOf(record).life())
+        .isEqualTo(new LifeFacts(1_798_625_000_000_007L, 0, false));
+  }
+
+  @Test
+  void an_event_of_an_earlier_release_is_numbered_by_its_time() throws Exception {
+    PendingMessage event =
+        Ledger.of(new Snapshot(0, sample("ledger-4.record"))).messages().get(0);
+
+    assertThat(event.eventNumber()).isEqualTo(event.time() * 1_000 + 3);
   }
 
   private byte[] sample(String name) throws IOException {

@@ -8,6 +8,7 @@ import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.history.GroupStatus;
 import io.supervised.engine.registry.history.MoveHistory;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.registry.history.SupervisionHistory;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -121,7 +122,7 @@ class EntryGoldenTest {
             key("placed", RegistryKey.placed(70, "cart")),
             key("groups", RegistryKey.GROUPS),
             key("restore", RestoreMarker.NAME),
-            "passivation " + DesiredState.Passivated.marker(new UUID(3, 4)),
+            "passivation " + OperationIds.passivationOf(new UUID(3, 4)),
             "newness " + EntryCodec.newness(entry),
             "token " + new Token(5, "p", 6, 7),
             GoldenFile.line("listing", new SegmentListing(Map.of("cart", entry), 8).toBytes())));

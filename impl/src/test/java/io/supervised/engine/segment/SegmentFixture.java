@@ -454,7 +454,7 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   }
 
   @Override
-  public boolean hasExpired(ChildEntry entry) {
+  public boolean isIdleTooLong(ChildEntry entry) {
     return overdue && entry.isPassivated();
   }
 

@@ -13,6 +13,7 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.RestoreOrder;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +110,7 @@ final class ChildExporter {
       return false;
     }
     return entry.desired() instanceof DesiredState.Ended ended
-        ? ended.operation().equals(DesiredState.Passivated.marker(kept.startId()))
+        ? ended.operation().equals(OperationIds.passivationOf(kept.startId()))
         : entry.desired().startId().equals(kept.startId());
   }
 

@@ -69,6 +69,11 @@ public record LocalOperator(
   }
 
   @Override
+  public CompletionStage<Boolean> isObserving(String child) {
+    return CompletableFuture.completedFuture(host.deliveries().observerTurns().isObserving(child));
+  }
+
+  @Override
   public NodeFacts facts() {
     Runtime jvm = Runtime.getRuntime();
     return new NodeFacts(

@@ -24,6 +24,11 @@ public interface ActivationListener {
     return CompletableFuture.completedStage(false);
   }
 
+  /** An entity has committed its termination, and still delivers. Completes with whether all members have an entry that reveals this. */
+  default CompletionStage<Boolean> ending(LiveChild child) {
+    return CompletableFuture.completedStage(false);
+  }
+
   /**
    * An entity that expires is about to be used. Completes, once all members know, with the time in epoch milliseconds up to which further uses need
    * no report. Empty if the activation may not run the call.

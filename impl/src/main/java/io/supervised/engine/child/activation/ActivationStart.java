@@ -40,7 +40,7 @@ record ActivationStart(
       child.loadArguments();
       if (keeper == null && LedgerSection.of(child.plan().state().open()) != null) {
         var unused = child.requireKeeper();
-      } else if (keeper != null && child.life().dependsOnRecord()) {
+      } else if (keeper != null && child.bean().entity().isPresent()) {
         keeper.load(); // first, because the new instance may ask whether it exists
       }
       return child.lifecycle().create(keeper);

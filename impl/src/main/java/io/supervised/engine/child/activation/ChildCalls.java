@@ -176,12 +176,8 @@ public final class ChildCalls implements Callee {
     }
   }
 
-  /** A call fails instead if the outbox is stuck and no successor can take over, because two terminating children may wait for each other. */
   private boolean waitsForTermination(Delivery call) {
-    return child.isTerminating()
-        && call.hasCaller()
-        && (child.life().makeWayFor(call)
-            || !(child.ledger().current().backlog().isFailing() || child.life().isStalled()));
+    return child.isTerminating() && call.hasCaller() && child.life().postpones(call);
   }
 
   private boolean needsStore(Delivery call) {

@@ -95,7 +95,8 @@ public final class ChildHost {
 
     this.startedAt = clock.instant();
     this.stateCodec = stateCodec;
-    this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
+    this.deliveries =
+        new NodeDeliveries(children.values(), clock, stateCodec, () -> rollout.level());
     this.problems = new ChildProblems(deliveries::problems);
     this.jobs = new ScheduledJobs(
         timerClock, chains, problems, this::countsCalls, name -> find(name).map(LiveChild::timers));

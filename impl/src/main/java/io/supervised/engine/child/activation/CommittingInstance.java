@@ -144,6 +144,8 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext {
   public void terminateIfFinished() {
     if (child.replicatedLedger().isFinished()) {
       terminate(); // the scheduler repeats a failure
+    } else if (child.replicatedLedger().terminating() && child.bean().entity().isPresent()) {
+      host.listener().ending(child).toCompletableFuture().join(); // a lookup repeats a failure
     }
   }
 

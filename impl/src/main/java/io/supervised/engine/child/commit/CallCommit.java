@@ -236,7 +236,7 @@ public final class CallCommit {
     if (write.isDone()
         || mode.concurrent()
         || !child.mayHoldReply()
-        || keeper.ledger().get().isFinished()) {
+        || keeper.ledger().get().terminating()) {
       keeper.replication().await(write);
       child.terminateIfFinished();
       return result;

@@ -55,6 +55,7 @@ public final class ChildLedger {
   private final DeliveryScheduler scheduler;
   private final ChildReceipts receipts;
   private final DeliveryFailures failures;
+  private final ChildEvents events;
   private final AtomicInteger terminationRequests = new AtomicInteger();
   private final UUID stream = UUID.randomUUID();
   private final AtomicLong sequence = new AtomicLong();
@@ -71,6 +72,7 @@ public final class ChildLedger {
     this.node = node;
     this.callbacks = threads.callbacks();
     this.keeper = keeper;
+    this.events = new ChildEvents(child, node, stream);
     List<PendingMessage> inherited = current().backlog().possiblyInFlight();
     this.failures = new DeliveryFailures(child, node, log, !inherited.isEmpty());
     this.scheduler = new DeliveryScheduler(child, context, keeper, node, threads, this, inherited);
@@ -79,6 +81,10 @@ public final class ChildLedger {
 
   public DeliveryScheduler scheduler() {
     return scheduler;
+  }
+
+  ChildEvents events() {
+    return events;
   }
 
   ChildReceipts receipts() {
@@ -107,7 +113,8 @@ public final class ChildLedger {
 
   /** A child is not passivated while a delivery is due or a stalled termination retries one, and does not expire while any is pending. */
   public boolean keepsChildActive() {
-    if (current().terminating() && current().hasEvents()) {
+    if (current().terminating()
+        && (current().hasEvents() || child.bean().entity().isPresent())) {
       return true; // as a passivated child, it would seem to exist
     } else if (context.isStalled() && current().work().due() != PendingWork.NEVER) {
       return true; // the next activation would not know, and stall again
@@ -242,10 +249,11 @@ public final class ChildLedger {
       List<String> further =
           tags.stream().filter(tag -> !implied.contains(tag)).sorted().toList();
       var unused = observers.of(event, further);
-      UnaryOperator<Ledger> enqueue = outgoing(new Route.ToObservers(further), event);
+      byte[] payload = values().write(event);
       return ledger -> {
         context.checkAcceptsEvents();
-        return enqueue.apply(ledger);
+        PendingMessage entry = events.next(ledger, new Route.ToObservers(further), event, payload);
+        return events.counted(ledger.with(backlog -> enqueue(backlog, entry)), entry);
       };
     });
   }
@@ -308,26 +316,31 @@ public final class ChildLedger {
       return false;
     }
     terminationRequests.incrementAndGet();
-    change(() -> ledger -> ledger.withTermination(true));
+    change(() -> events::terminatedByItself);
     return true;
   }
 
   /**
-   * Commits a termination by another caller, which waits for the durable events alone. Called in the child's turn. Completes with whether it is
+   * Commits a termination by another caller or by expiry, which waits for the durable events alone. Called in the child's turn. Completes with whether it is
    * replicated.
    */
-  public CompletionStage<Boolean> terminateAfterEvents() {
+  public CompletionStage<Boolean> terminateAfterEvents(boolean expired) {
     Backlog before = current().backlog();
+    UnaryOperator<Ledger> termination = events.termination(current(), expired);
     return keeper
-        .amend(ledger -> ledger
-            .withTermination(true)
-            .with(backlog -> backlog.without(entry -> !entry.isEvent())))
+        .amend(ledger ->
+            termination.apply(ledger).with(backlog -> backlog.without(entry -> !entry.isEvent())))
         .thenApplyAsync(
             outcome -> {
               scheduler.drain(before.without(PendingMessage::isEvent));
               return outcome.isSafe();
             },
             callbacks);
+  }
+
+  /** The ledger with which the successor of this terminating entity starts. */
+  public Ledger ofSuccessor(Ledger last) {
+    return events.ofSuccessor(last);
   }
 
   int terminationRequests() {

@@ -38,6 +38,7 @@ public final class DeliveryScheduler {
 
   private final StateKeeper keeper;
   private final OutboxRelay relay;
+  private final ChildEvents events;
   private final AtomicBoolean pollRequested = new AtomicBoolean();
   private final AtomicBoolean unsaved = new AtomicBoolean();
   private final AtomicBoolean saveQueued = new AtomicBoolean();
@@ -65,6 +66,7 @@ public final class DeliveryScheduler {
     this.node = node;
     this.threads = threads;
     this.keeper = keeper;
+    this.events = owner.events();
     this.relay = new OutboxRelay(child, owner, node, threads, this::pollSoon);
   }
 
@@ -123,7 +125,12 @@ public final class DeliveryScheduler {
     if (inherited.isEmpty()) {
       relay.sendReleased(ledger.backlog());
     }
-    if ((retry || unsaved.get() || relay.hasResults() || ledger.isFinished() || needsPaging(ledger))
+    if ((retry
+            || unsaved.get()
+            || relay.hasResults()
+            || ledger.isFinished()
+            || ledger.isEndDue()
+            || needsPaging(ledger))
         && saveQueued.compareAndSet(false, true)) {
       var unused = MailboxTask.submitSave(child, false, this::save)
           .thenAccept(done -> release(saveQueued, done));
@@ -162,6 +169,9 @@ public final class DeliveryScheduler {
             .with(backlog -> backlog.updateAll(inDoubt.stream(), PendingMessage::inDoubt))
             .with(results)));
     inherited = List.of();
+    if (keeper.ledger().get().isEndDue()) {
+      write = keeper.amend(events.owedEnd(keeper.ledger().get()));
+    }
     if (needsPaging(keeper.ledger().get()) && !repage()) {
       return CompletableFuture.completedStage(false);
     }

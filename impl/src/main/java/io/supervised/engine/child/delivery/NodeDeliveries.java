@@ -3,6 +3,7 @@ package io.supervised.engine.child.delivery;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -10,6 +11,7 @@ import io.supervised.engine.child.ledger.DeliveryClock;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.LifeFacts;
 import io.supervised.engine.child.ledger.LossReport;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
@@ -19,6 +21,7 @@ import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.problem.Problem;
+import io.supervised.event.EntityEnded;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,6 +73,7 @@ public final class NodeDeliveries {
   private final DeliveryClock time;
   private final Clock clock;
   private final Codec codec;
+  private final FormatGate formats;
   private final StateRules statelessRules = StateRules.ofStateless();
   private final Map<Class<?>, StoredValues> values = new ConcurrentHashMap<>();
   private final Map<Class<?>, DeliveryRules> rules = new ConcurrentHashMap<>();
@@ -87,12 +91,15 @@ public final class NodeDeliveries {
   private volatile @Nullable Transport transport;
   private volatile @Nullable Directory directory;
   private volatile DurableObservers observers = DurableObservers.NONE;
+  private volatile boolean observesEnds;
   private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
   private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
   private @Nullable Instant parkedSince;
 
-  public NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
+  public NodeDeliveries(
+      Collection<? extends HostedChild> children, Clock base, Codec codec, FormatGate formats) {
+    this.formats = formats;
     this.children = children;
     this.time = new DeliveryClock(base);
     this.clock = time.withZone(ZoneOffset.UTC);
@@ -129,13 +136,24 @@ public final class NodeDeliveries {
   /** Called before any child starts. */
   public void deliverEventsTo(DurableObservers local) {
     observers = local;
+    observesEnds = local.all().stream()
+        .anyMatch(observer -> observer.tags().equals(Set.of(EntityEnded.class.getName())));
+  }
+
+  /** Whether the end of a child of this bean fires {@link EntityEnded}. */
+  public boolean announcesEndOf(SupervisedBean bean) {
+    return observesEnds && bean.entity().isPresent();
+  }
+
+  boolean storesLifeFacts() {
+    return formats.allows(LifeFacts.LEVEL);
   }
 
   public DurableObservers observers() {
     return observers;
   }
 
-  ObserverTurns observerTurns() {
+  public ObserverTurns observerTurns() {
     return observerTurns;
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
@@ -44,6 +45,9 @@ final class OutboxRelay {
 
   private final List<Attempt> unrecorded = new ArrayList<>();
 
+  /** Whether another node may still be running an observer for an event that this activation has inherited. */
+  private volatile boolean mayOverlap;
+
   private static final class Attempt {
     final PendingMessage message;
     boolean delivered;
@@ -67,6 +71,7 @@ final class OutboxRelay {
     this.node = node;
     this.threads = threads;
     this.onResult = onResult;
+    this.mayOverlap = ledger.current().hasEvents();
   }
 
   /** Sends what the replicated backlog has released. A message need not wait until the ledger lacks the previous one. */
@@ -132,14 +137,30 @@ final class OutboxRelay {
       }
       notifyObservers(message, route);
     };
-    return node.observerTurns().take(child.plan().name(), notification, threads.callbacks());
+    String name = child.plan().name();
+    ObserverTurns turns = node.observerTurns();
+    CompletableFuture<Void> outcome = new CompletableFuture<>();
+    Runnable turn = () -> turns.take(name, notification, threads.callbacks(), outcome);
+    if (mayOverlap) {
+      turns.afterOtherNodes(name, wanted, threads, () -> {
+        mayOverlap = !wanted.getAsBoolean();
+        turn.run();
+      });
+    } else {
+      turn.run();
+    }
+    return outcome;
   }
 
   private void notifyObservers(PendingMessage stored, Route.ToObservers route) {
     MessageId id = stored.id();
     String name = child.plan().name();
     EventDelivery delivery = new EventDelivery(
-        id.stream() + "-" + id.sequence(), name, Instant.ofEpochMilli(stored.time()));
+        id.stream() + "-" + id.sequence(),
+        name,
+        Instant.ofEpochMilli(stored.time()),
+        stored.eventNumber(),
+        stored.attempts().failures() + 1);
     Object event = ledger.values().readEvent(stored.payload());
     Future<?> report = threads.schedule(() -> node.delayed().add(name, 1), SLOW_OBSERVER_MILLIS);
     try {

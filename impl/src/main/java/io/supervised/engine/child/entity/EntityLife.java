@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Decides for one activation whether its entity exists, has expired, or must make way for its successor. Thread-safe. */
+/** Tells the holder what one activation knows about its entity, records its uses, ends it after its events, and makes way for its successor. Thread-safe. */
 public final class EntityLife {
 
   private static final Duration MAX_WAIT_FOR_END = Duration.ofSeconds(1);
@@ -69,28 +69,24 @@ public final class EntityLife {
     return deliveries.clock().millis();
   }
 
-  /** Never blocks. */
-  public Presence presence() {
+  /** What this activation knows of its acknowledged record. Never blocks. */
+  public EntityRecord record() {
     StateKeeper keeper = commits.keeper();
-    if (creation.isPending()) {
-      return Presence.UNCREATED;
-    } else if (keeper != null
-        && dependsOnRecord()
-        && !(keeper.isLoaded() && creation.isReplicated())) {
-      return Presence.UNKNOWN;
-    } else if (isOverdue()) {
-      return Presence.OVERDUE;
+    if (child.replicatedLedger().terminating()) {
+      return EntityRecord.TERMINATED;
+    } else if (keeper == null || child.bean().entity().isEmpty()) {
+      return EntityRecord.RETAINED;
+    } else if (creation.isPending()) {
+      return EntityRecord.NONE;
+    } else if (!keeper.isLoaded()
+        || !creation.isReplicated()
+        || (child.isTerminating() && Ledger.isTerminating(keeper.checkpoint()))) {
+      return EntityRecord.UNKNOWN;
     }
-    if (isStalled() && child.isTerminating()) {
-      return Presence.ENDED;
-    }
-    // A deletion that waits for durable events is acknowledged, so it counts before this activation
-    // has written it again.
-    boolean deleted = keeper != null && hasEvents() && Ledger.isTerminating(keeper.checkpoint());
-    return isAboutToEnd() || deleted ? Presence.ENDING : Presence.PRESENT;
+    return !used && hasNoWork() ? EntityRecord.IDLE : EntityRecord.RETAINED;
   }
 
-  /** Such an entity answers no call, so a lookup had better wait for its end. The wait is short, because a receiver may be the one that asks. */
+  /** Such an entity answers no call, so a caller had better wait for its end. The wait is short, because a receiver may be the one that asks. */
   private boolean isAboutToEnd() {
     if (!child.replicatedLedger().terminating()) {
       return false;
@@ -100,14 +96,7 @@ public final class EntityLife {
     return System.nanoTime() - endingSince.getAsLong() < MAX_WAIT_FOR_END.toNanos();
   }
 
-  /** Whether the entry alone does not tell that the entity exists. */
-  public boolean dependsOnRecord() {
-    return !creation.isReplicated()
-        || isPastExpiry()
-        || (!deliveries.observers().all().isEmpty() && child.bean().entity().isPresent());
-  }
-
-  /** Whether the activation must end with a termination instead of a passivation. */
+  /** Whether the holder is about to end the entity, so that no timer may run. */
   public boolean hasNothingToRetain() {
     return creation.isPending() || isOverdue();
   }
@@ -116,7 +105,7 @@ public final class EntityLife {
   public Optional<Duration> untilEnd(long idleNanos) {
     return creation.isPending()
         ? Optional.of(Creation.TIMEOUT.minusNanos(idleNanos))
-        : untilExpiry().filter(any -> hasNoWork());
+        : untilExpiry().filter(any -> isExpiring() || hasNoWork());
   }
 
   // ---- expiry
@@ -131,8 +120,9 @@ public final class EntityLife {
             .map(expiry -> expiry.minusMillis(now() - child.plan().usedUntil()));
   }
 
-  private boolean isPastExpiry() {
-    return untilExpiry().filter(left -> left.toMillis() <= 0).isPresent();
+  /** Whether the holder has activated an expired entity to announce its end. What the new instance schedules does not retain it. */
+  private boolean isExpiring() {
+    return child.plan().usedUntil() == 0;
   }
 
   /** As for a passivated entity, a pending delivery or a missed cron tick comes before the expiry. */
@@ -143,7 +133,8 @@ public final class EntityLife {
   }
 
   private boolean isOverdue() {
-    return isPastExpiry() && hasNoWork();
+    return untilExpiry().filter(left -> left.toMillis() <= 0).isPresent()
+        && (isExpiring() || hasNoWork());
   }
 
   /**
@@ -224,7 +215,12 @@ public final class EntityLife {
   public CompletionStage<Boolean> terminateAfterEvents(boolean awaited) {
     return awaited
         ? CompletableFuture.supplyAsync(() -> child.ledger().terminate(), threads.callbacks())
-        : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents());
+        : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(false));
+  }
+
+  /** As {@link #terminateAfterEvents}, for an entity that has expired. */
+  public CompletionStage<Boolean> expire() {
+    return MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(true));
   }
 
   // ---- succession
@@ -246,19 +242,30 @@ public final class EntityLife {
   }
 
   /**
+   * Whether a call to a terminating child is to be sent again. It fails instead if the outbox is stuck and no successor can take over, because two
+   * terminating children may wait for each other. Called in the child's turn, unless the call is concurrent.
+   */
+  public boolean postpones(Delivery call) {
+    boolean stalled = isStalled();
+    boolean willMakeWay = child.bean().entity().isPresent() && hasEvents();
+    return makeWayFor(call, stalled)
+        || (!stalled && (willMakeWay || !child.currentLedger().backlog().isFailing()));
+  }
+
+  /**
    * Replaces an entity that has deleted itself with the one that a call would create, if that call must not wait for the outbox. Entities that
    * send their last messages to each other would otherwise wait for ever. The successor has an empty state and continues the deliveries; the call
-   * reaches it when it is sent again. Called in the child's turn, unless the call is concurrent.
+   * reaches it when it is sent again.
    *
    * @return whether the call is to be sent again
    */
-  public boolean makeWayFor(Delivery call) {
+  private boolean makeWayFor(Delivery call, boolean stalled) {
     boolean cancellable =
         !deliveries.undeliverableMethods(child.bean().type()).methods().isEmpty();
     boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;
     if (child.bean().entity().isEmpty()
         || call.isConcurrent()
-        || !(isStalled() || (isMessage && !cancellable))) {
+        || !(stalled || (isMessage && !cancellable))) {
       return false;
     } else if (!call.mayCreate()) {
       return call.isDirect();
@@ -271,7 +278,7 @@ public final class EntityLife {
         && child.hasRunPermit()
         && !child.isStoreRefusing()) {
       var unused = new StateOperations(child, keeper)
-          .replace(last, ledger.ofSuccessor().replaceIn(last.emptied()));
+          .replace(last, child.ledger().ofSuccessor(ledger).replaceIn(last.emptied()));
     }
     return true;
   }

@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param terminating whether the child has terminated itself, which takes effect once its outbox is empty
  */
 public record Ledger(
-    Backlog backlog, RecentReceipts keys, RecentReceipts senders, boolean terminating) {
+    Backlog backlog,
+    RecentReceipts keys,
+    RecentReceipts senders,
+    boolean terminating,
+    LifeFacts life) {
 
   public static final Ledger EMPTY =
-      new Ledger(Backlog.EMPTY, RecentReceipts.EMPTY, RecentReceipts.EMPTY, false);
+      new Ledger(Backlog.EMPTY, RecentReceipts.EMPTY, RecentReceipts.EMPTY, false, LifeFacts.NONE);
 
   /** Reads a record that needs no page, such as one of a backup. */
   public static Ledger of(Snapshot record) {
@@ -50,14 +54,22 @@ public record Ledger(
   }
 
   /**
-   * Returns the part of a terminated child's record that is retained: its latest receipts of messages. A sender that has missed an
-   * acknowledgement sends again, and the next child of that name must not apply the message a second time.
+   * Returns the part of a terminated child's record that is retained: its latest receipts of messages, and the number of its last event. A
+   * sender that has missed an acknowledgement sends again, and the next child of that name must not apply the message a second time.
    */
   public static Ledger remainderOf(Snapshot record) {
-    RecentReceipts log = withoutPage(record).senders;
+    Ledger last = withoutPage(record);
+    RecentReceipts log = last.senders;
     long forgotten = Math.max(log.forgottenUntil(), log.chain().newest());
-    return EMPTY.with(
-        ReceiptKind.SENDER, new RecentReceipts(RecentReceipts.Chain.NONE, forgotten, log.tail()));
+    return EMPTY
+        .with(
+            ReceiptKind.SENDER,
+            new RecentReceipts(RecentReceipts.Chain.NONE, forgotten, log.tail()))
+        .withLife(LifeFacts.NONE.withLastEvent(last.life.lastEvent()));
+  }
+
+  public static LifeFacts lifeOf(Snapshot record) {
+    return withoutPage(record).life;
   }
 
   /** Whether the child of a record has committed its own termination. */
@@ -101,7 +113,11 @@ public record Ledger(
   }
 
   public boolean isEmpty() {
-    return backlog.size() == 0 && keys.isEmpty() && senders.isEmpty() && !terminating;
+    return backlog.size() == 0
+        && keys.isEmpty()
+        && senders.isEmpty()
+        && !terminating
+        && life.equals(LifeFacts.NONE);
   }
 
   public RecentReceipts log(ReceiptKind kind) {
@@ -110,22 +126,26 @@ public record Ledger(
 
   public Ledger with(ReceiptKind kind, RecentReceipts log) {
     return kind == ReceiptKind.KEY
-        ? new Ledger(backlog, log, senders, terminating)
-        : new Ledger(backlog, keys, log, terminating);
+        ? new Ledger(backlog, log, senders, terminating, life)
+        : new Ledger(backlog, keys, log, terminating, life);
   }
 
   public Ledger with(UnaryOperator<Backlog> change) {
-    return new Ledger(change.apply(backlog), keys, senders, terminating);
+    return new Ledger(change.apply(backlog), keys, senders, terminating, life);
+  }
+
+  public Ledger withLife(LifeFacts facts) {
+    return new Ledger(backlog, keys, senders, terminating, facts);
   }
 
   public Ledger withTermination(boolean requested) {
-    return new Ledger(backlog, keys, senders, requested);
+    return new Ledger(backlog, keys, senders, requested, requested ? life : life.owingEnd(false));
   }
 
   /** What the next child of the name takes over from one whose termination cannot wait: the outbox, and the receipts of messages. */
   public Ledger ofSuccessor() {
     return new Ledger(
-        backlog.without(PendingMessage::isReminder), RecentReceipts.EMPTY, senders, false);
+        backlog.without(PendingMessage::isReminder), RecentReceipts.EMPTY, senders, false, life);
   }
 
   /** Whether the outbox has a durable event. */
@@ -135,7 +155,12 @@ public record Ledger(
 
   /** Whether the child's own termination can take effect. */
   public boolean isFinished() {
-    return terminating && backlog.outgoing() == 0;
+    return terminating && backlog.outgoing() == 0 && !life.owesEnd();
+  }
+
+  /** Whether the entity owes its {@code EntityEnded}, and no undeliverable message can cancel its termination any more. */
+  public boolean isEndDue() {
+    return life.owesEnd() && backlog.outgoing() == backlog.countTo(Route.ToObservers.RECEIVER);
   }
 
   /** Whether the latest receipts show that the child has applied a message. */
@@ -171,7 +196,7 @@ public record Ledger(
   }
 
   public PendingWork work() {
-    if (isFinished()) {
+    if (terminating && backlog.outgoing() == 0) {
       return new PendingWork(0, 0, 0);
     }
     return backlog.size() == 0 ? PendingWork.NONE : backlog.work(!terminating);

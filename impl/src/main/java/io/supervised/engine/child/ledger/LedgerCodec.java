@@ -22,6 +22,9 @@ final class LedgerCodec {
   /** Adds {@link #EVENT}. Written only if the record or its page has one. */
   private static final int FORMAT_4 = 4;
 
+  /** Adds the {@link LifeFacts}. Written only if there are any. */
+  private static final int FORMAT_5 = 5;
+
   private static final int MESSAGE = 0;
   private static final int REMINDER = 1;
   private static final int CRON_REMINDER = 2;
@@ -44,7 +47,10 @@ final class LedgerCodec {
   static byte[] write(Ledger ledger) {
     BacklogPage page = ledger.backlog().page();
     List<PendingMessage> changed = ledger.backlog().changed();
-    int own = Math.max(formatOf(changed), ledger.terminating() ? FORMAT_2 : FORMAT_1);
+    LifeFacts life = ledger.life();
+    int own = life.equals(LifeFacts.NONE)
+        ? Math.max(formatOf(changed), ledger.terminating() ? FORMAT_2 : FORMAT_1)
+        : FORMAT_5;
     int format = page == null ? own : Math.max(own, Math.max(FORMAT_2, page.format()));
     boolean extended = format > FORMAT_1;
     return WireOutput.encode(out -> {
@@ -58,6 +64,11 @@ final class LedgerCodec {
       write(changed, extended, out);
       write(ledger.keys(), out);
       write(ledger.senders(), out);
+      if (format == FORMAT_5) {
+        out.writeLong(life.lastEvent());
+        out.writeInt(life.successions());
+        out.writeBoolean(life.owesEnd());
+      }
     });
   }
 
@@ -144,8 +155,8 @@ final class LedgerCodec {
       var unused = PendingWork.read(in);
       int format = in.readUnsignedByte();
       if (format == FORMAT_1) {
-        return new Ledger(addTo(Backlog.EMPTY, false, in), log(in), log(in), false);
-      } else if (format < FORMAT_2 || format > FORMAT_4) {
+        return new Ledger(addTo(Backlog.EMPTY, false, in), log(in), log(in), false, LifeFacts.NONE);
+      } else if (format < FORMAT_2 || format > FORMAT_5) {
         throw new StreamCorruptedException("ledger format " + format);
       }
       boolean terminating = in.readBoolean();
@@ -155,7 +166,14 @@ final class LedgerCodec {
       for (String label : in.readList(in::readText)) {
         backlog = backlog.remove(label);
       }
-      return new Ledger(addTo(backlog, true, in), log(in), log(in), terminating);
+      return new Ledger(
+          addTo(backlog, true, in),
+          log(in),
+          log(in),
+          terminating,
+          format == FORMAT_5
+              ? new LifeFacts(in.readLong(), in.readInt(), in.readBoolean())
+              : LifeFacts.NONE);
     } catch (IOException damaged) {
       throw unreadable(damaged.toString());
     }

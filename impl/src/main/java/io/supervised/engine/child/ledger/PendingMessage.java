@@ -17,12 +17,28 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // compared by id
 public record PendingMessage(
     MessageId id, Route route, long time, String type, byte[] payload, Attempts attempts) {
+
+  private static final long EVENT_NUMBERS_PER_MILLI = 1_000;
+
   public boolean isReminder() {
     return route instanceof Route.ToSelf;
   }
 
   public boolean isEvent() {
     return route instanceof Route.ToObservers;
+  }
+
+  /** The lowest number of an event that is fired at a time in epoch milliseconds. */
+  public static long firstEventNumberAt(long time) {
+    return time * EVENT_NUMBERS_PER_MILLI;
+  }
+
+  /** The number of an event. Earlier releases have only counted within one activation, so their events are ordered by time. */
+  public long eventNumber() {
+    long first = firstEventNumberAt(time);
+    return id.sequence() >= first
+        ? id.sequence()
+        : first + Math.min(id.sequence(), EVENT_NUMBERS_PER_MILLI - 1);
   }
 
   public static String labelOfReminder(String name) {

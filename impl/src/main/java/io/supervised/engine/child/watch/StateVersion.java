@@ -1,5 +1,6 @@
 package io.supervised.engine.child.watch;
 
+import io.supervised.engine.child.entity.Incarnation;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.UUID;
@@ -7,10 +8,10 @@ import java.util.UUID;
 /**
  * Names a state of a child for its watchers. Every holder computes the same version, also for a passivated child.
  *
- * @param startId the child's start operation, which distinguishes it from a later child of its name; empty for any child
+ * @param incarnation the text of its {@link Incarnation}; empty for any child
  * @param digest the digest of its state; empty for any state
  */
-public record StateVersion(String startId, String digest) {
+public record StateVersion(String incarnation, String digest) {
 
   /** The version of a watcher that has not read yet. */
   public static final StateVersion UNKNOWN = new StateVersion("", "");
@@ -20,7 +21,7 @@ public record StateVersion(String startId, String digest) {
 
   public static StateVersion of(UUID startId, Snapshot record) {
     UUID digest = UUID.nameUUIDFromBytes(Ledger.strip(record).bytes());
-    return new StateVersion(startId.toString(), digest.toString());
+    return new StateVersion(Incarnation.of(startId, record).text(), digest.toString());
   }
 
   /** Reads the result of {@link #text}. */
@@ -31,17 +32,17 @@ public record StateVersion(String startId, String digest) {
 
   /** The wire format. */
   public String text() {
-    return startId.isEmpty() ? digest : startId + " " + digest;
+    return incarnation.isEmpty() ? digest : incarnation + " " + digest;
   }
 
   /** The version that matches each state of this child, and none of its successor. */
   public StateVersion withAnyState() {
-    return new StateVersion(startId, "");
+    return new StateVersion(incarnation, "");
   }
 
   /** Whether this version, which a watcher knows, still describes the child. */
   public boolean matches(StateVersion current) {
-    return (startId.isEmpty() || startId.equals(current.startId))
+    return (incarnation.isEmpty() || incarnation.equals(current.incarnation))
         && (digest.isEmpty() || digest.equals(current.digest));
   }
 }

@@ -5,6 +5,7 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.segment.RegistrarNames;
@@ -19,11 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Sends requests to the {@link NodeOperator} of members, for the problem list and the admin endpoint. Thread-safe. */
+/** Sends requests to the {@link NodeOperator} of members, for the problem list, the admin endpoint and durable events. Thread-safe. */
 public record NodeSurvey(Supplier<State> state, CallRouter router) {
 
   /** A node that hangs must not hold up a report. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private static final int LEVEL_OF_IS_OBSERVING = 5;
 
   private static final StubClass<NodeOperator> STUB = StubClass.of(NodeOperator.class);
 
@@ -40,6 +43,19 @@ public record NodeSurvey(Supplier<State> state, CallRouter router) {
     return CompletableFuture.allOf(pending)
         .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) // this node may stop meanwhile
         .handle((all, someSilent) -> new TreeMap<>(answers));
+  }
+
+  /** Completes with whether another member runs an observer for a child, or has not denied it. Members of an earlier release cannot be asked. */
+  public CompletionStage<Boolean> mayBeObserving(String child) {
+    return state.get().members().stream()
+        .filter(member ->
+            !member.name().equals(self()) && FormatLevels.of(member) >= LEVEL_OF_IS_OBSERVING)
+        .map(member -> ask(
+                member.name(), TIMEOUT, node -> node.call(operator -> operator.isObserving(child)))
+            .exceptionally(silent -> true))
+        .reduce(
+            CompletableFuture.completedFuture(false),
+            (one, other) -> one.thenCombine(other, Boolean::logicalOr));
   }
 
   /** Asks one member. A refusal by this node, for example without a quorum, fails the result instead of being thrown. */

@@ -56,6 +56,14 @@ public interface EngineLog extends BasicLogger {
           + " abandoned")
   void childrenNotStopped(String node, @FormatWith(DurationText.class) Duration limit);
 
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 5919,
+      value =
+          "Node '%s' is leaving although an observer of a durable event did not end within %s, so it can finish after later events."
+              + " Let the observer reject an old write by EventDelivery.number, or raise supervised.node.child-stop-timeout")
+  void observersNotEnded(String node, @FormatWith(DurationText.class) Duration limit);
+
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 5,

@@ -12,6 +12,9 @@ public record EntityFacts(boolean hasState, RecentTerminations terminations, lon
   /** The value of {@link #usedUntil} if the child may have been used at any time. */
   public static final long UNTRACKED = Long.MAX_VALUE;
 
+  /** The value of {@link #usedUntil} for an entity that has expired, and runs only to announce that. */
+  public static final long EXPIRED = 0;
+
   public static final EntityFacts NONE = inactive(false, RecentTerminations.NONE);
 
   /** The facts of a child that does not run, and so has no uses to track. */

@@ -1,27 +1,47 @@
 package io.supervised.engine.segment.directory;
 
+import io.supervised.ChildState;
+import io.supervised.engine.child.entity.EntityRecord;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.history.OperationIds;
+import io.supervised.engine.segment.Existence;
+import io.supervised.engine.segment.entity.EntityExpiry;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The started children of one bean whose names have a prefix, active or passivated. It reads decisions and not reports, so a failover or a
- * passivation does not change the result. Thread-safe.
+ * The children of one bean that {@linkplain Existence exist} and whose names have a prefix, active or passivated. A failover or a passivation
+ * does not change the result. Thread-safe.
  */
 public final class BeanChildren {
+  private static final int COUNT_ATTEMPTS = 3;
+
   private final ChildRegistry registry;
   private final int segments;
   private final List<String> beanNames;
   private final String prefix;
+  private final EntityExpiry expiry;
 
-  BeanChildren(ChildRegistry registry, int segments, List<String> beanNames, String prefix) {
+  BeanChildren(
+      ChildRegistry registry,
+      int segments,
+      List<String> beanNames,
+      String prefix,
+      EntityExpiry expiry) {
+    this.expiry = expiry;
     this.registry = registry;
     this.segments = segments;
     this.beanNames = beanNames;
@@ -53,32 +73,78 @@ public final class BeanChildren {
   }
 
   public long count() {
-    Optional<Long> unplaced =
-        registry.listings().countIndexed(archive -> archive.countEntities(beanNames, prefix));
-    AtomicLong count = new AtomicLong(unplaced.orElse(0L));
-    BiConsumer<String, ChildEntry> counter =
-        (key, entry) -> find(key, entry).ifPresent(found -> count.incrementAndGet());
-    if (unplaced.isEmpty()) {
-      for (int segment = 0; segment < segments; segment++) {
-        registry.listings().in(segment, beanNames).forEach(counter);
-      }
-    } else {
-      registry.listings().forEachResident((key, entry) -> {
-        if (isElsewhere(entry)) {
-          counter.accept(key, entry);
-        }
-      });
+    return registry
+        .archive()
+        .filter(ArchiveReader::isIndexed)
+        .flatMap(any -> countRows(COUNT_ATTEMPTS))
+        .orElseGet(this::countEntries);
+  }
+
+  private long countEntries() {
+    AtomicLong count = new AtomicLong();
+    for (int segment = 0; segment < segments; segment++) {
+      registry
+          .listings()
+          .in(segment, beanNames)
+          .forEach((key, entry) -> find(key, entry).ifPresent(found -> count.incrementAndGet()));
     }
     return count.get();
   }
 
+  /**
+   * The database counts the entries that were not placed elsewhere, whether or not their entities exist. An entity that does not is subtracted only
+   * if it has its row both before and after that count, so the result is never too low. If such a row has gone meanwhile, the count is repeated.
+   */
+  private Optional<Long> countRows(int attempts) {
+    AtomicLong placed = new AtomicLong();
+    List<String> absent = new ArrayList<>();
+    registry.listings().forEachResident((key, entry) -> {
+      if (isElsewhere(entry)) {
+        find(key, entry).ifPresent(found -> placed.incrementAndGet());
+      } else if (isHome(key) && isOfBean(entry) && !exists(key, entry, false)) {
+        absent.add(key);
+      }
+    });
+    Map<String, UUID> before = registry.listings().storedStarts(absent);
+    Optional<Long> rows =
+        registry.listings().countIndexed(archive -> archive.countEntities(beanNames, prefix));
+    long counted = registry.listings().storedStarts(before.keySet()).entrySet().stream()
+        .filter(before.entrySet()::contains)
+        .count();
+    return counted < before.size() && attempts > 1
+        ? countRows(attempts - 1)
+        : rows.map(all -> all + placed.get() - counted);
+  }
+
+  private boolean isHome(String key) {
+    return key.startsWith(prefix) && RegistryKey.segment(key).isEmpty();
+  }
+
   /** A child is listed in the segment that its name hashes to, so that it appears once even while it moves. */
   private Optional<ChildEntry> find(String key, ChildEntry entry) {
-    if (!key.startsWith(prefix) || RegistryKey.segment(key).isPresent()) {
+    if (!isHome(key)) {
       return Optional.empty();
     }
     return (isElsewhere(entry) ? registry.locate(key).entry() : Optional.of(entry))
-        .filter(this::isOfBean);
+        .filter(found -> isOfBean(found) && exists(key, found, isElsewhere(entry)));
+  }
+
+  /** Reads the record only if the entry cannot be trusted without it. The start of an entity is reported once it is created. */
+  private boolean exists(String name, ChildEntry entry, boolean elsewhere) {
+    boolean idleTooLong = expiry.isIdleTooLong(entry);
+    UUID startId = entry.desired().startId();
+    boolean mayBeUncreated = OperationIds.isExplicitCreation(startId)
+        && entry.child().filter(child -> child.state() == ChildState.ACTIVE).isEmpty();
+    EntityRecord record = EntityRecord.RETAINED;
+    if (entry.shouldRun() && (mayBeUncreated || Existence.mayHaveEnded(entry, idleTooLong))) {
+      OptionalInt segment = elsewhere ? registry.locate(name).segment() : OptionalInt.empty();
+      String key = segment.isPresent() ? RegistryKey.placed(segment.getAsInt(), name) : name;
+      record = EntityRecord.of(registry
+          .readState(key, Consistency.ACKNOWLEDGED)
+          .map(state -> state.stateOf(startId))
+          .orElse(Snapshot.NONE));
+    }
+    return Existence.of(entry, record, idleTooLong) == Existence.ALIVE;
   }
 
   private static boolean isElsewhere(ChildEntry entry) {

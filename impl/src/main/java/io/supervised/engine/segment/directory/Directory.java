@@ -20,6 +20,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.entity.EntityExpiry;
 import io.supervised.engine.segment.group.ChildGroup;
 import io.supervised.engine.segment.group.ChildGroups;
 import io.supervised.engine.segment.placement.BeanLabels;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -255,9 +257,12 @@ public final class Directory {
 
   /** The children of a bean whose full names start with a prefix. The bean may have any of its names, or be absent from this node. */
   public BeanChildren childrenOf(String bean, String prefix) {
-    SupervisedBean known = BeanNames.index(names.beans()).get(bean);
+    Map<String, SupervisedBean> beans = BeanNames.index(names.beans());
+    SupervisedBean known = beans.get(bean);
+    EntityExpiry expiry =
+        new EntityExpiry(spec -> Optional.ofNullable(beans.get(spec.bean())), host);
     return new BeanChildren(
-        registry, segments, known == null ? List.of(bean) : BeanNames.all(known), prefix);
+        registry, segments, known == null ? List.of(bean) : BeanNames.all(known), prefix, expiry);
   }
 
   public PassivatedChildren passivated() {

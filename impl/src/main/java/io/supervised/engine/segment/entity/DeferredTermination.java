@@ -1,9 +1,9 @@
 package io.supervised.engine.segment.entity;
 
 import io.supervised.Token;
-import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.Activation;
 import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Registrar;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns the termination of a child that has undelivered durable events into the child's own, because a tombstone would delete them with its state.
+ * Turns the termination of a child that has durable events to deliver into the child's own, because a tombstone would delete them with its state.
  * The methods {@code of...} return empty if the child can be terminated at once. Not thread-safe.
  *
  * @param stopped as for {@link Registrar#terminate}
@@ -29,10 +29,12 @@ public record DeferredTermination(
   /** Usually the events are delivered by then, and the reply finds the child gone. */
   private static final long WAIT_FOR_END_MILLIS = 1_000;
 
-  /** Only an activation can tell whether the messages that the entry counts are events. */
+  /** Only an activation can announce the end, or tell whether the messages that the entry counts are events. */
   public Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
-    if (entry.work().messages() == 0 || !segment.context().children().deliversEvents(child)) {
-      return Optional.empty();
+    SegmentChildren children = segment.context().children();
+    boolean announces = entry.storedSpec().filter(children::announcesEnd).isPresent();
+    if ((!announces && entry.work().messages() == 0) || !children.deliversEvents(child)) {
+      return atOnce(announces);
     }
     var unused = new SegmentPassivation(segment).wake(child);
     return Optional.of(Reply.unsettled());
@@ -41,25 +43,45 @@ public record DeferredTermination(
   public Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
     Activation activation = controller.activation();
     SegmentChildren children = segment.context().children();
+    boolean announces = children.announcesEnd(controller.spec());
     if (!children.deliversEvents(child) || controller.isGivenUp()) {
-      return Optional.empty();
+      return atOnce(announces);
     } else if (activation.active().isEmpty()) {
       boolean mayHaveEvents =
-          activation.isRunning() ? stopped : activation.work().messages() > 0;
-      return mayHaveEvents ? Optional.of(Reply.unsettled()) : Optional.empty();
-    }
-    Presence presence = controller.presence();
-    if (presence == Presence.ENDED && children.hasEvents(child)) {
-      return Optional.of(Reply.of(Kind.ABSENT).now());
-    } else if (presence == Presence.ENDING
-        || !controller.endingBy().equals(DesiredState.NO_OPERATION)) {
+          activation.isRunning() ? stopped : announces || activation.work().messages() > 0;
+      return mayHaveEvents ? Optional.of(Reply.unsettled()) : atOnce(announces);
+    } else if (isCommitting(controller)) {
       return Optional.of(Reply.unsettled());
     }
     Token token = activation.lastToken();
-    if (children.closeForEvents(child, token)) {
+    if (!announces && children.closeForEvents(child, token)) {
       return Optional.empty();
     }
-    return Optional.of(children.hasEvents(child) ? commit(controller, token) : Reply.unsettled());
+    return Optional.of(
+        announces || children.hasEvents(child) ? commit(controller, token) : Reply.unsettled());
+  }
+
+  /** An entity that has committed its termination is gone. Any other child still has its name, unless only its events keep it. */
+  public Optional<CompletionStage<Reply>> ofEnding(ChildController controller) {
+    if (!segment.context().isEntity(controller.spec())
+        && !segment.context().children().hasEvents(child)) {
+      return ofWanted(controller);
+    }
+    return Optional.of(
+        isCommitting(controller)
+            ? Reply.unsettled()
+            : segment.decide(child, name -> name.replyWhenEnding(Reply.of(Kind.ABSENT))));
+  }
+
+  private static boolean isCommitting(ChildController controller) {
+    return !controller.endingBy().equals(DesiredState.NO_OPERATION);
+  }
+
+  private Optional<CompletionStage<Reply>> atOnce(boolean announces) {
+    if (announces) {
+      segment.context().children().endNotAnnounced(child);
+    }
+    return Optional.empty();
   }
 
   /**
@@ -68,20 +90,15 @@ public record DeferredTermination(
    */
   public boolean isInDoubt(ChildEntry entry) {
     ChildController controller = segment.controller(child);
-    return entry.wasTerminatedBy(attempt())
+    return entry.wasTerminatedBy(OperationIds.attemptOf(operation))
         && (controller == null || !controller.endingBy().equals(operation));
-  }
-
-  /** The id under which the entry records an attempt. Its variant is one that no operation has. */
-  private UUID attempt() {
-    return new UUID(operation.getMostSignificantBits(), ~operation.getLeastSignificantBits());
   }
 
   private CompletionStage<Reply> commit(ChildController controller, Token token) {
     UUID startId = controller.entry().desired().startId();
     controller.endingBy(operation);
     return segment
-        .decide(child, name -> name.recordTermination(attempt()))
+        .decide(child, name -> name.recordTermination(OperationIds.attemptOf(operation)))
         .thenCompose(recorded -> recorded.kind() == Kind.DONE
             ? segment.context().children().terminateAfterEvents(child, token, !stopped)
             : CompletableFuture.completedStage(false))

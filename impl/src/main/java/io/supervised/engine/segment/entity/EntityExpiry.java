@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when an entity expires, and whether it has. Thread-safe. */
+/** Decides when an entity expires, and whether that time has passed. Thread-safe. */
 public record EntityExpiry(
     Function<StoredSpec, Optional<SupervisedBean>> beans, ChildHost children) {
 
@@ -29,8 +29,13 @@ public record EntityExpiry(
     return new Expiry(idleSince + limit.get().toMillis(), idleSince);
   }
 
+  /** Whether the last use that an entry records lies further back than the expiry time of its entity. */
+  public boolean isIdleTooLong(ChildEntry entry) {
+    return entry.isPassivated() ? hasExpired(entry) : isOverdue(entry);
+  }
+
   /** An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node without the bean cannot decide. */
-  public boolean hasExpired(ChildEntry passivated) {
+  private boolean hasExpired(ChildEntry passivated) {
     Expiry expiry = passivated.expiry();
     return expiry != null
         && expiry.due() <= now()
@@ -56,7 +61,7 @@ public record EntityExpiry(
   }
 
   /** An entry that is not passivated can be overdue after a failover or a restart, until its activation has ended. */
-  boolean isOverdue(ChildEntry running) {
+  private boolean isOverdue(ChildEntry running) {
     long usedUntil = running.history().entity().usedUntil();
     return usedUntil != EntityFacts.UNTRACKED
         && running

@@ -3,13 +3,14 @@ package io.supervised.engine.segment.entity;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Token;
-import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.ChildController;
+import io.supervised.engine.segment.Existence;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentChildren;
 import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,7 +35,16 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     if (present == null) {
       return Reply.unsettled();
     }
-    return passivate ? passivate(present) : terminate(child);
+    return switch (segment.existence(child)) {
+      case ALIVE -> passivate ? passivate(present) : terminate(child);
+      case CREATING -> terminate(child);
+      case EXPIRED -> endExpired(child);
+      case ENDING ->
+        passivate && !segment.context().isEntity(present.spec())
+            ? passivate(present)
+            : Reply.unsettled();
+      case ABSENT, UNAVAILABLE -> Reply.unsettled();
+    };
   }
 
   /** Carries out the termination that an activation has committed. Completes with whether all members know. */
@@ -78,24 +88,63 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   public CompletionStage<OptionalLong> use(String child, Token activation) {
     expireIfOverdue(child);
     ChildController present = running(child, activation);
-    return present == null ? CompletableFuture.completedStage(OptionalLong.empty()) : present.use();
+    return present == null || hasExpired(child)
+        ? CompletableFuture.completedStage(OptionalLong.empty())
+        : present.use();
   }
 
-  /** Whether a passivated entity is due for deletion. */
-  public boolean hasExpired(ChildEntry passivated) {
-    return segment.context().node().hasExpired(passivated);
+  public boolean hasExpired(String child) {
+    return segment.existence(child) == Existence.EXPIRED;
   }
 
-  /** Deletes an entity whose time has passed, so that no answer depends on how far the periodic check has come. The name must be loaded. */
+  /** Ends an entity whose time has passed, so that no answer depends on how far the periodic check has come. The name must be loaded. */
   public void expireIfOverdue(String child) {
-    ChildEntry known = segment.known(child);
-    ChildController present = segment.controller(child);
-    boolean overdue =
-        (present != null && present.isWanted() && present.presence() == Presence.OVERDUE)
-            || (known != null && hasExpired(known));
-    if (overdue && segment.mayDecide()) {
-      var unused = terminate(child); // a later reply about the name waits for all members
+    if (hasExpired(child) && segment.mayDecide()) {
+      var unused = endExpired(child); // a later reply about the name waits for all members
     }
+  }
+
+  /** An entity that announces its end takes several steps, which the next lookup, call or check for idle children continues. */
+  private CompletionStage<Reply> endExpired(String child) {
+    SegmentChildren children = segment.context().children();
+    if (requireNonNull(segment.known(child))
+        .storedSpec()
+        .filter(children::announcesEnd)
+        .isEmpty()) {
+      return terminate(child);
+    } else if (!children.deliversEvents(child)) {
+      children.endNotAnnounced(child);
+      return terminate(child);
+    }
+    return segment.decide(
+        child,
+        controller -> controller.expire().thenApply(marked -> {
+          if (marked.kind() == Kind.DONE) {
+            controller
+                .activation()
+                .active()
+                .ifPresent(active -> commitExpiry(child, active.token()));
+          }
+          return marked;
+        }));
+  }
+
+  private void commitExpiry(String child, Token activation) {
+    var unused = segment
+        .context()
+        .children()
+        .expire(child, activation)
+        .thenCompose(committed ->
+            committed ? ending(child, activation) : CompletableFuture.completedStage(false));
+  }
+
+  /** As {@link io.supervised.engine.child.activation.ActivationListener#ending}. */
+  public CompletionStage<Boolean> ending(String child, Token activation) {
+    return running(child, activation) == null
+        ? CompletableFuture.completedStage(false)
+        : segment
+            .decide(child, name -> name.replyWhenEnding(Reply.of(Kind.DONE)))
+            .thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   /** Terminates a passivated child unless it has been activated since. */
@@ -104,7 +153,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
         child,
         Reply.of(Kind.UNSETTLED),
         () -> isUnchanged(child, passivated)
-            ? terminate(child)
+            ? endExpired(child)
             : Reply.of(Kind.ABSENT).now());
   }
 

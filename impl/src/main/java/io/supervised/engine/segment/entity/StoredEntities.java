@@ -2,7 +2,7 @@ package io.supervised.engine.segment.entity;
 
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.Match.Position;
@@ -14,12 +14,13 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.Existence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Decides from its entry and its stored state whether an entity exists, and reads its indexed values. Thread-safe. */
+/** Reads the indexed values of an entity from its stored state, and leaves out the entities that do not {@linkplain Existence exist}. Thread-safe. */
 public record StoredEntities(
     Map<String, SupervisedBean> beans, Codec stateCodec, EntityExpiry expiry) {
 
@@ -63,7 +64,7 @@ public record StoredEntities(
   public static Snapshot visibleState(List<String> beans, ChildEntry entry, ChildEntry state) {
     Snapshot record = state.stateOf(entry.desired().startId());
     return entry.storedSpec().map(StoredSpec::bean).filter(beans::contains).isEmpty()
-            || Ledger.isTerminating(record)
+            || Existence.of(entry, EntityRecord.of(record), false) == Existence.ENDING
         ? Snapshot.NONE
         : LedgerSection.strip(record);
   }
@@ -80,8 +81,8 @@ public record StoredEntities(
   }
 
   private boolean hasExpired(Entity entity) {
-    return entity.entry().isPassivated()
-        ? expiry.hasExpired(entity.entry())
-        : !entity.hasWork() && expiry.isOverdue(entity.entry());
+    EntityRecord record = entity.hasWork() ? EntityRecord.RETAINED : EntityRecord.IDLE;
+    return Existence.of(entity.entry(), record, expiry.isIdleTooLong(entity.entry()))
+        != Existence.ALIVE;
   }
 }

@@ -75,8 +75,8 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public boolean hasExpired(ChildEntry passivated) {
-    return expiry.hasExpired(passivated);
+  public boolean isIdleTooLong(ChildEntry entry) {
+    return expiry.isIdleTooLong(entry);
   }
 
   @Override

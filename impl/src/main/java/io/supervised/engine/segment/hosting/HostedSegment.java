@@ -6,11 +6,13 @@ import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.OnDemand;
-import io.supervised.engine.child.entity.Presence;
+import io.supervised.engine.child.entity.EntityLife;
+import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.SegmentChildren;
 import io.supervised.engine.segment.SegmentContext;
 import io.supervised.engine.segment.SegmentEnvironment;
@@ -222,8 +224,26 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
-  public Optional<Presence> presence(String child, Token token) {
-    return children.find(child, token).map(live -> live.life().presence());
+  public EntityRecord recordOf(String child, Token token) {
+    return children
+        .find(child, token)
+        .map(live -> live.life().record())
+        .orElse(EntityRecord.UNKNOWN);
+  }
+
+  @Override
+  public boolean announcesEnd(StoredSpec spec) {
+    return environment.bean(spec).filter(children.deliveries()::announcesEndOf).isPresent();
+  }
+
+  @Override
+  public void endNotAnnounced(String child) {
+    children.deliveries().dropped(child, 1);
+  }
+
+  @Override
+  public CompletionStage<Boolean> expire(String child, Token token) {
+    return commit(child, token, EntityLife::expire);
   }
 
   @Override
@@ -247,10 +267,14 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
+    return commit(child, token, life -> life.terminateAfterEvents(awaited));
+  }
+
+  private CompletionStage<Boolean> commit(
+      String child, Token token, Function<EntityLife, CompletionStage<Boolean>> end) {
     return children
         .find(child, token)
-        .map(live -> live.life()
-            .terminateAfterEvents(awaited)
+        .map(live -> end.apply(live.life())
             .handleAsync((done, failure) -> failure == null && done, threads::execute))
         .orElse(CompletableFuture.completedStage(false));
   }

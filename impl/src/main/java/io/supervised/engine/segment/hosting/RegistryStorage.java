@@ -49,6 +49,7 @@ import java.util.function.Supplier;
 final class RegistryStorage implements SegmentStorage {
 
   private static final long AWAIT_REPLICA_MILLIS = 200;
+  private static final int PAGE_SEARCH_BATCH = 100;
 
   private final HostedSegment segment;
   private final int number;
@@ -445,6 +446,29 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public void purge(List<String> children, TombstoneHorizon horizon) {
     reader.purge(number, children, horizon);
+  }
+
+  @Override
+  public void purgePages(List<String> children, TombstoneHorizon horizon) {
+    if (children.isEmpty()) {
+      return;
+    }
+    int batch = Math.min(children.size(), PAGE_SEARCH_BATCH);
+    List<StoredPages> pages =
+        children.subList(0, batch).stream().map(states::pages).toList();
+    threads.read(
+        () -> Set.copyOf(registry.hiddenBy(
+            horizon, pages.stream().flatMap(StoredPages::firstKeys).toList())),
+        found -> {
+          pages.stream()
+              .filter(each -> each.firstKeys().anyMatch(found::contains))
+              .forEach(each -> each.removeBefore(horizon));
+          purgePages(children.subList(batch, children.size()), horizon);
+        },
+        failed -> {
+          SegmentLog.LOG.debugf(failed, "the pages of segment %d are purged later", number);
+          threads.after(Backoff.PERSISTENT.millis(), () -> purgePages(children, horizon));
+        });
   }
 
   /** Any member may find the archive indexed and drop children from the data grid. */

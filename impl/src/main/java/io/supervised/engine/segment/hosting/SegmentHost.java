@@ -22,6 +22,7 @@ import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.WriteListener;
+import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
@@ -520,7 +521,12 @@ public final class SegmentHost implements AutoCloseable {
 
     @Override
     public void started(LiveChild child) {
-      forward(child, segment -> segment.started(child.plan().name(), child.token()));
+      forward(child, segment -> {
+        segment.started(child.plan().name(), child.token());
+        if (child.plan().usedUntil() == EntityFacts.EXPIRED) {
+          new SegmentPassivation(segment).expireIfOverdue(child.plan().name());
+        }
+      });
     }
 
     @Override
@@ -535,6 +541,14 @@ public final class SegmentHost implements AutoCloseable {
           false,
           segment ->
               new SegmentPassivation(segment).terminateItself(child.plan().name(), child.token()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> ending(LiveChild child) {
+      return ask(
+          child.plan().segment(),
+          false,
+          segment -> new SegmentPassivation(segment).ending(child.plan().name(), child.token()));
     }
 
     @Override

@@ -9,10 +9,10 @@ import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.registry.store.table.TransactionalRows;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.RestartBackoff;
-import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.segment.group.ChildGroups;
 import java.time.Duration;
@@ -99,7 +99,7 @@ public record SegmentPlan(
         limit,
         state,
         request.ticks(),
-        StartCause.isExplicitCreation(request.startId()) && CreatingMethods.existIn(bean.type()),
+        OperationIds.isExplicitCreation(request.startId()) && CreatingMethods.existIn(bean.type()),
         request.usedUntil());
   }
 

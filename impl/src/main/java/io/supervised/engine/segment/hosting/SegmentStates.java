@@ -16,7 +16,9 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
@@ -34,9 +36,6 @@ import java.util.function.Consumer;
 
 /** Reads and deletes the states of one segment's children, and creates their writers. For the thread of the segments, except for reads. */
 final class SegmentStates {
-
-  /** Owns what remains of a terminated child, so that no child takes it for its state. */
-  private static final UUID NO_START_ID = new UUID(0, 1);
 
   final int segment;
   private final SegmentPlan plan;
@@ -250,19 +249,26 @@ final class SegmentStates {
         .inFlight(child)
         .filter(entry -> entry.written().compareTo(version) > 0)
         .isPresent();
-    if (startedAgain || (record.isNone() && isStateless(spec))) {
+    if (record.isNone() && isStateless(spec)) {
+      return;
+    } else if (startedAgain) {
+      removePages(child, version, mayHavePages);
       return;
     }
     DesiredState left = remainder.isEmpty()
         ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
-        : new DesiredState.SavedState(NO_START_ID, remainder.replaceIn(Snapshot.DROPPED));
+        : new DesiredState.SavedState(
+            OperationIds.REMAINDER, remainder.replaceIn(Snapshot.DROPPED));
     var unused = pendingWrites
         .write(child, new ChildEntry(left, version, version, null))
-        .thenAccept(outcome -> {
-          if (outcome.isSafe() && mayHavePages) {
-            pages(child).removeBefore(version);
-          }
-        });
+        .thenRun(() -> removePages(child, version, mayHavePages));
+  }
+
+  /** The entry says that the child is gone, so nothing needs its pages, whatever has become of the write of its empty state. */
+  private void removePages(String child, Version version, boolean mayHavePages) {
+    if (mayHavePages) {
+      pages(child).removeBefore(new TombstoneHorizon(version));
+    }
   }
 
   /** The record that an activation starts with. A new child inherits the receipts that its predecessor has left. */

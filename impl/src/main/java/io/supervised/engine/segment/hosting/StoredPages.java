@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.ledger.BacklogPage;
 import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.ReceiptPage;
@@ -9,8 +10,9 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.TombstoneHorizon;
-import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,6 +23,8 @@ record StoredPages(
     SegmentThreads threads,
     int segment,
     String child) {
+  private static final Backoff RECHECK = new Backoff(500, 10_000);
+
   String name(String page) {
     return RegistryLookup.pageName(segment, child, page);
   }
@@ -35,25 +39,57 @@ record StoredPages(
         kept.startId(), ReceiptPage.inline(kept.state(), this::read));
   }
 
-  /** Removes the pages that were written before a version, in the background. One that remains is never used again. */
-  void removeBefore(Version version) {
+  /** Removes the pages that a horizon hides, in the background, and repeats that until the data grid and the database have none. */
+  void removeBefore(TombstoneHorizon horizon) {
+    threads.read(
+        () -> Stream.concat(
+                Stream.of(ReceiptKind.values())
+                    .flatMap(kind -> keys(Stream.iterate(0, slot -> slot + 1).map(kind::page))),
+                keys(BacklogPage.SLOTS.stream()))
+            .toList(),
+        keys -> remove(keys, horizon, 1),
+        failed -> retry(() -> removeBefore(horizon), Backoff.PERSISTENT.millis(), failed));
+  }
+
+  /** The last pages go first, because a later search stops at the first gap. */
+  private void remove(List<String> keys, TombstoneHorizon horizon, int round) {
+    if (keys.isEmpty()) {
+      return;
+    }
     threads.read(
         () -> {
-          List<String> keys = Stream.concat(
-                  Stream.of(ReceiptKind.values())
-                      .flatMap(kind -> keys(Stream.iterate(0, slot -> slot + 1).map(kind::page))),
-                  keys(BacklogPage.SLOTS.stream()))
-              .toList();
-          registry.purge(keys, new TombstoneHorizon(version));
-          return keys;
+          List<String> left = registry.hiddenBy(horizon, keys);
+          List<String> lastFirst = new ArrayList<>(left);
+          Collections.reverse(lastFirst);
+          registry.purge(lastFirst, horizon);
+          return left;
         },
-        removed -> {},
-        failed -> SegmentLog.LOG.debugf(failed, "receipts of '%s' not removed", child));
+        left -> threads.after(RECHECK.after(round), () -> remove(left, horizon, round + 1)),
+        failed -> retry(() -> remove(keys, horizon, round + 1), RECHECK.after(round), failed));
+  }
+
+  private void retry(Runnable removal, long millis, Throwable failure) {
+    SegmentLog.LOG.debugf(failure, "the receipts of '%s' are removed later", child);
+    threads.after(millis, removal);
+  }
+
+  /** The keys at which a search for pages begins. */
+  Stream<String> firstKeys() {
+    return Stream.concat(
+            Stream.of(ReceiptKind.values()).map(kind -> kind.page(0)),
+            BacklogPage.SLOTS.stream().limit(1))
+        .map(this::key);
   }
 
   private Stream<String> keys(Stream<String> pages) {
-    return pages
-        .map(page -> RegistryKey.stateOf(reader.key(segment, name(page))))
-        .takeWhile(key -> registry.readFrame(key, Consistency.AVAILABLE).isPresent());
+    return pages.map(this::key).takeWhile(this::exists);
+  }
+
+  private String key(String page) {
+    return RegistryKey.stateOf(reader.key(segment, name(page)));
+  }
+
+  private boolean exists(String key) {
+    return registry.readFrame(key, Consistency.AVAILABLE).isPresent();
   }
 }

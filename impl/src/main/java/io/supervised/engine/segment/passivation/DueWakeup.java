@@ -225,7 +225,7 @@ public final class DueWakeup {
   /** Completes with whether the child was activated or deleted. */
   private CompletionStage<Boolean> activate(
       String child, ChildEntry entry, SegmentPassivation segment) {
-    if (segment.hasExpired(entry)) {
+    if (segment.hasExpired(child)) {
       return segment.expire(child, entry).thenApply(reply -> !ChildOperations.isUnsettled(reply));
     } else if (!isDue(child, entry)
         || (host.problems().startFailure(child).isPresent() && !mayRetry(child))) {

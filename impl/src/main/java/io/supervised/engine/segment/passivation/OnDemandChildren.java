@@ -14,10 +14,10 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.StartOrder;
-import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.hosting.SegmentHost;
@@ -211,8 +211,8 @@ public final class OnDemandChildren {
 
   private static UUID newStartId(SupervisedBean bean) {
     return CreatingMethods.existIn(bean.type())
-        ? StartCause.explicitCreation(UUID.randomUUID())
-        : StartCause.firstCall(UUID.randomUUID());
+        ? OperationIds.explicitCreation(UUID.randomUUID())
+        : OperationIds.firstCall(UUID.randomUUID());
   }
 
   private static boolean allowsName(String name, SupervisedBean bean) {
@@ -287,9 +287,9 @@ public final class OnDemandChildren {
   private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
     String name = child.plan().name();
     boolean passivate =
-        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
-            && !child.life().hasNothingToRetain();
-    return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
+        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent();
+    boolean losesNothing = saved || !passivate || child.life().hasNothingToRetain();
+    return losesNothing && unused.test(child) // a call may have begun before the hold
         ? segments.change(name, segment -> segment.stopUnused(name, child.token(), passivate))
         : CompletableFuture.completedStage(null);
   }

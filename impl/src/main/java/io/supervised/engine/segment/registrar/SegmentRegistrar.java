@@ -3,7 +3,6 @@ package io.supervised.engine.segment.registrar;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -147,13 +146,16 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
         () -> segment.decide(child, name -> name.terminate(operation, stopped));
     ChildController present = segment.controller(child);
     if (present != null && present.isWanted()) {
-      Presence presence = present.presence();
-      if (presence == Presence.UNKNOWN && present.activation().isRunning()) {
-        return Reply.unsettled(); // only its record tells what the reply is
-      }
-      return presence == Presence.UNCREATED
-          ? Reply.of(Kind.ABSENT).now()
-          : deferred.ofWanted(present).orElseGet(atOnce);
+      return switch (segment.existence(child)) {
+        case ALIVE -> deferred.ofWanted(present).orElseGet(atOnce);
+        case ENDING -> deferred.ofEnding(present).orElseGet(atOnce);
+        case ABSENT, CREATING -> Reply.of(Kind.ABSENT).now();
+        case EXPIRED -> Reply.unsettled();
+        case UNAVAILABLE -> // only its record tells what the reply is, but it may never be read
+          present.activation().isRunning()
+              ? Reply.unsettled()
+              : deferred.ofWanted(present).orElseGet(atOnce);
+      };
     }
     DesiredState known = known(child);
     if (known == null) {
@@ -193,18 +195,19 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     }
     Reply present =
         new Reply(Kind.PRESENT, known.storedSpec().map(StoredSpec::bean).orElse(""));
-    if (known.isPassivated()) {
-      return present.now(); // it exists whether or not the members know of the passivation
-    } else if (known.shouldRun()) {
-      return switch (requireNonNull(segment.controller(child)).presence()) {
-        case PRESENT -> segment.replyWhenReplicated(child, present);
-        case UNCREATED, ENDED -> Reply.of(Kind.ABSENT).now();
-        case ENDING, OVERDUE, UNKNOWN -> Reply.unsettled();
-      };
-    }
-    return segment.isKnownToHaveEnded(child)
-        ? Reply.of(Kind.ABSENT).now()
-        : segment.replyWhenReplicated(child, Reply.of(Kind.ABSENT));
+    Reply absent = Reply.of(Kind.ABSENT);
+    return switch (segment.existence(child)) {
+      // a passivated entity exists whether or not the members know of the passivation
+      case ALIVE ->
+        known.isPassivated() ? present.now() : segment.replyWhenReplicated(child, present);
+      case CREATING -> absent.now();
+      case ENDING -> segment.decide(child, name -> name.replyWhenEnding(absent));
+      case ABSENT ->
+        segment.isKnownToHaveEnded(child)
+            ? absent.now()
+            : segment.replyWhenReplicated(child, absent);
+      case EXPIRED, UNAVAILABLE -> Reply.unsettled();
+    };
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.MoveHistory;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.registry.history.RecentTerminations;
 import io.supervised.engine.registry.history.SupervisionHistory;
 import io.supervised.engine.segment.ChildController;
@@ -109,7 +110,7 @@ record SegmentRestore(SegmentSupervisor segment) {
         .or(() -> segment.context().node().declared(child.name()).map(DeclaredChild::spec))
         .<DesiredState>map(spec -> new DesiredState.Passivated(desired.startId(), spec))
         // declared by a bean that this node lacks
-        .orElseGet(() -> new DesiredState.Ended(DesiredState.Passivated.marker(desired.startId())));
+        .orElseGet(() -> new DesiredState.Ended(OperationIds.passivationOf(desired.startId())));
   }
 
   /** A cluster's first round is its start time. If this one is the older, the child needs a floor for its tokens, as after a move. */

@@ -20,6 +20,7 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.WriteListener;
+import io.supervised.engine.registry.history.OperationIds;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,7 +81,7 @@ class ChildExporterTest {
   @Test
   void a_child_that_the_previous_version_passivated_keeps_its_state() {
     put(STATE, KEPT, 1);
-    put(NAME, new DesiredState.Ended(DesiredState.Passivated.marker(START_ID)), 2);
+    put(NAME, new DesiredState.Ended(OperationIds.passivationOf(START_ID)), 2);
     assertThat(export().orElseThrow().readState()).isPresent();
   }
 
