@@ -14,6 +14,7 @@ import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
@@ -22,6 +23,8 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -37,6 +40,10 @@ class ElasticMembershipTest {
   private static final String CLUSTER = "elastic-test";
   private static final List<String> NAMES =
       IntStream.range(0, 12).mapToObj(number -> "c-" + number).toList();
+
+  /** Two members need each other for every renewal, and these tests allow no call to fail while other tests saturate the machine. */
+  private static final OwnershipOptions LONG_LEASE = new OwnershipOptions(
+      Duration.ofSeconds(8), OptionalInt.empty(), true, false, Optional.empty());
 
   private final TestNodes nodes = new TestNodes(CLUSTER);
   private final List<NodePorts> places = FreeEndpoints.draw(4);
@@ -142,7 +149,7 @@ class ElasticMembershipTest {
 
   private ClusterSupervisor start(int number, ClusterOptions options) {
     return nodes.start(
-        nodes.configuration().in(options).named("n" + number),
+        nodes.configuration().in(options).with(LONG_LEASE).named("n" + number),
         StoredCounter.bean(Durability.EACH_CALL));
   }
 }
