@@ -81,7 +81,39 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: shop, instance: a}
             exp_annotations:
-              summary: More than 1% of the store writes of a take over 500 ms.
+              summary: The store writes of a take over 500 ms, on average or in more than 1% of cases.
+              manual: docs/operations/monitoring.md#supervisedstoreslow
+
+  - name: with the default buckets, a store is slow if its writes are on average
+    interval: 1m
+    input_series:
+      - series: 'supervised_store_write_duration_seconds_bucket{job="shop", instance="fast", le="0.0"}'
+        values: 0+0x30
+      - series: 'supervised_store_write_duration_seconds_bucket{job="shop", instance="fast", le="5.0"}'
+        values: 0+1000x30
+      - series: 'supervised_store_write_duration_seconds_bucket{job="shop", instance="fast", le="+Inf"}'
+        values: 0+1000x30
+      - series: 'supervised_store_write_duration_seconds_count{job="shop", instance="fast"}'
+        values: 0+1000x30
+      - series: 'supervised_store_write_duration_seconds_sum{job="shop", instance="fast"}'
+        values: 0+1x30
+      - series: 'supervised_store_write_duration_seconds_bucket{job="shop", instance="slow", le="0.0"}'
+        values: 0+0x30
+      - series: 'supervised_store_write_duration_seconds_bucket{job="shop", instance="slow", le="5.0"}'
+        values: 0+1000x30
+      - series: 'supervised_store_write_duration_seconds_bucket{job="shop", instance="slow", le="+Inf"}'
+        values: 0+1000x30
+      - series: 'supervised_store_write_duration_seconds_count{job="shop", instance="slow"}'
+        values: 0+1000x30
+      - series: 'supervised_store_write_duration_seconds_sum{job="shop", instance="slow"}'
+        values: 0+800x30
+    alert_rule_test:
+      - alertname: SupervisedStoreSlow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, instance: slow}
+            exp_annotations:
+              summary: The store writes of slow take over 500 ms, on average or in more than 1% of cases.
               manual: docs/operations/monitoring.md#supervisedstoreslow
 
   - name: a burst is no backlog

@@ -38,15 +38,20 @@ groups:
           summary: '{{ $labels.job }} has the problem {{ $labels.supervised_problem_kind }}.'
           manual: docs/operations/monitoring.md#supervisedproblem
 
+      # The percentile needs a bucket that ends at 0.5 s. The default buckets, as on Payara 6, put that of fast writes at 4.95 s.
       - alert: SupervisedStoreSlow
         expr: |
+          sum by (job, instance) (rate(supervised_store_write_duration_seconds_sum[5m]))
+            / sum by (job, instance) (rate(supervised_store_write_duration_seconds_count[5m])) > 0.5
+          or
           histogram_quantile(0.99,
             sum by (job, instance, le) (rate(supervised_store_write_duration_seconds_bucket[5m]))) > 0.5
+            and on (job, instance) supervised_store_write_duration_seconds_bucket{le="0.5"}
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: More than 1% of the store writes of {{ $labels.instance }} take over 500 ms.
+          summary: The store writes of {{ $labels.instance }} take over 500 ms, on average or in more than 1% of cases.
           manual: docs/operations/monitoring.md#supervisedstoreslow
 
       - alert: SupervisedStoreBacklog
