@@ -29,8 +29,11 @@ import java.lang.annotation.Target;
 public @interface Cron {
 
   /**
-   * The schedule in crontab syntax: minute, hour, day of month, month and day of week. {@code 0 3 * * *} runs daily at 03:00. A time that
-   * daylight saving time skips is due at the end of the gap, unless the expression selects every hour.
+   * The schedule in crontab syntax: minute, hour, day of month, month and day of week. {@code 0 3 * * *} runs daily at 03:00. A range may
+   * wrap, as in {@code 22-6} or {@code FRI-MON}. If neither day field is {@code *}, a day that matches one of them is selected.
+   *
+   * <p>A time that daylight saving time skips is due at the end of the gap, and a time that it repeats is due at its first occurrence only.
+   * An expression that selects every hour is instead due whenever the clock shows one of its times.
    *
    * <p>Each node replaces <code>${key}</code> and <code>${key:default}</code> from its configuration at deployment. {@code off} or {@code
    * disabled} switches the schedule off. An unset key without a default, an invalid expression or a date that does not exist fails the

@@ -121,6 +121,18 @@ class ScheduledRemindersTest {
   }
 
   @Test
+  void a_cron_reminder_keeps_ranges_that_wrap(TestCluster cluster) {
+    Subscription subscription = atNoon(cluster, "nightly");
+    Instant morning = morning(subscription.now(), 1);
+    subscription.by("30 19-7/12 * * SUN-SAT");
+
+    cluster.elapse(DAY);
+
+    assertThat(minutes(subscription)).containsExactly(morning.minus(Duration.ofHours(12)), morning);
+    subscription.cancel();
+  }
+
+  @Test
   void a_cron_reminder_wakes_its_entity_at_each_time_in_its_zone_until_it_is_cancelled(
       TestCluster cluster) {
     Subscription subscription = atNoon(cluster, "daily");

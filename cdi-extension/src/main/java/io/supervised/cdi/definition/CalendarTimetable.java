@@ -6,17 +6,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
-import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/**
- * The times of an EJB calendar expression, which no syntax of cron-utils covers. Daylight saving time is handled as in {@link
- * CronTimetable}: unless the expression selects every hour, a skipped time is due at the end of the gap and a repeated time is due once.
- */
+/** The times of an EJB calendar expression, which no syntax of cron-utils covers. */
 final class CalendarTimetable implements TickSchedule {
 
   private static final int LAST_YEAR = 9999;
@@ -28,9 +23,8 @@ final class CalendarTimetable implements TickSchedule {
   private final Values months;
   private final Values daysOfWeek;
   private final Values years;
-  private final boolean hourly;
   private final boolean eitherDay;
-  private final ZoneId zone;
+  private final TickSchedule inZone;
 
   /** Parses the attributes, given in the order of {@link CalendarField}. */
   CalendarTimetable(List<String> fields, ZoneId zone) {
@@ -41,48 +35,19 @@ final class CalendarTimetable implements TickSchedule {
     this.months = CalendarField.MONTH.parse(fields.get(4));
     this.daysOfWeek = CalendarField.DAY_OF_WEEK.parse(fields.get(5));
     this.years = CalendarField.YEAR.parse(fields.get(6));
-    this.hourly = CalendarField.isWildcard(fields.get(2));
     this.eitherDay =
         !CalendarField.isWildcard(fields.get(3)) && !CalendarField.isWildcard(fields.get(5));
-    this.zone = zone;
+    boolean hourly = IntStream.range(0, 24).allMatch(hour -> hours.contain(hour, LocalDate.EPOCH));
+    this.inZone = new WallClockSchedule(this::firstFrom, hourly, zone);
   }
 
   @Override
   public Optional<Instant> next(Instant after) {
-    return hourly ? nextHourly(after) : nextDaily(after);
-  }
-
-  /** Searches each period with a constant offset in turn. */
-  private Optional<Instant> nextHourly(Instant after) {
-    Instant from = after.plusSeconds(1);
-    while (true) {
-      ZoneOffset offset = zone.getRules().getOffset(from);
-      Optional<Instant> match =
-          firstFrom(LocalDateTime.ofInstant(from, offset)).map(time -> time.toInstant(offset));
-      ZoneOffsetTransition change = zone.getRules().nextTransition(from);
-      if (match.isEmpty() || change == null || match.get().isBefore(change.getInstant())) {
-        return match;
-      }
-      from = change.getInstant();
-    }
-  }
-
-  private Optional<Instant> nextDaily(Instant after) {
-    ZonedDateTime local = after.atZone(zone);
-    boolean repeated = !local.equals(local.withEarlierOffsetAtOverlap());
-    LocalDateTime from = repeated
-        ? zone.getRules().getTransition(local.toLocalDateTime()).getDateTimeBefore()
-        : local.toLocalDateTime().plusSeconds(1);
-    return firstFrom(from).map(time -> {
-      ZoneOffsetTransition change = zone.getRules().getTransition(time);
-      return change != null && change.isGap()
-          ? change.getInstant()
-          : time.atZone(zone).toInstant();
-    });
+    return inZone.next(after);
   }
 
   private Optional<LocalDateTime> firstFrom(LocalDateTime from) {
-    LocalDateTime time = from.truncatedTo(ChronoUnit.SECONDS);
+    LocalDateTime time = from;
     while (time.getYear() <= LAST_YEAR) {
       LocalDate date = time.toLocalDate();
       if (!years.contain(date.getYear(), date)) {

@@ -4,24 +4,18 @@ import com.cronutils.model.Cron;
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.field.CronFieldName;
-import com.cronutils.model.field.expression.Always;
 import com.cronutils.model.time.ExecutionTime;
+import com.cronutils.model.time.generator.FieldValueGeneratorFactory;
 import com.cronutils.parser.CronParser;
 import io.supervised.engine.child.bean.TickSchedule;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.zone.ZoneOffsetTransition;
-import java.util.Optional;
 
-/**
- * The times of a cron expression in a time zone; the only class that needs cron-utils. A time of day that daylight saving time skips is due
- * at the end of the gap, unless the expression selects every hour.
- */
-public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone)
-    implements TickSchedule {
+/** Reads cron expressions with cron-utils. The library calculates in UTC only, because it skips and repeats times when the clocks change. */
+public final class CronTimetable {
+
+  private CronTimetable() {}
 
   /**
    * Parses an expression in crontab syntax.
@@ -35,39 +29,28 @@ public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone)
 
   /** Reads an expression in the given syntax. */
   public static TickSchedule of(String expression, CronType syntax, ZoneId zone) {
-    CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(syntax));
-    Cron cron = parser.parse(expression);
-    boolean hourly = cron.retrieve(CronFieldName.HOUR).getExpression() instanceof Always;
-    return new CronTimetable(ExecutionTime.forCron(cron), hourly, zone);
+    Cron cron = parse(expression, syntax);
+    ExecutionTime times = ExecutionTime.forCron(cron);
+    int hours = FieldValueGeneratorFactory.forCronField(cron.retrieve(CronFieldName.HOUR))
+        .generateCandidates(0, 23)
+        .size();
+    return new WallClockSchedule(
+        from -> times
+            .nextExecution(from.minusSeconds(1).atZone(ZoneOffset.UTC))
+            .map(ZonedDateTime::toLocalDateTime),
+        hours == 24,
+        zone);
   }
 
-  @Override
-  public Optional<Instant> next(Instant after) {
-    Optional<Instant> next =
-        times.nextExecution(ZonedDateTime.ofInstant(after, zone)).map(ZonedDateTime::toInstant);
-    if (hourly) {
-      return next;
+  private static Cron parse(String expression, CronType syntax) {
+    if (expression.contains("|")) { // cron-utils would return a composite, which has no fields
+      throw new IllegalArgumentException("| cannot join expressions");
     }
-    return next.flatMap(regular -> endOfGap(after, regular)).or(() -> next);
-  }
-
-  /** The end of the first gap between two instants that skips a time of the expression. */
-  private Optional<Instant> endOfGap(Instant after, Instant before) {
-    ZoneOffsetTransition change = zone.getRules().nextTransition(after);
-    while (change != null && change.getInstant().isBefore(before)) {
-      if (change.isGap() && isTimeIn(change.getDateTimeBefore(), change.getDateTimeAfter())) {
-        return Optional.of(change.getInstant());
-      }
-      change = zone.getRules().nextTransition(change.getInstant());
+    try {
+      return new CronParser(CronDefinitionBuilder.instanceDefinitionFor(syntax))
+          .parse(WrappingRanges.asLists(expression, syntax));
+    } catch (IndexOutOfBoundsException incomplete) {
+      throw new IllegalArgumentException("a range or a step is incomplete", incomplete);
     }
-    return Optional.empty();
-  }
-
-  /** Whether the expression has a time in this range, ignoring daylight saving time. */
-  private boolean isTimeIn(LocalDateTime from, LocalDateTime to) {
-    return times
-        .nextExecution(from.minusSeconds(1).atZone(ZoneOffset.UTC))
-        .filter(time -> time.toLocalDateTime().isBefore(to))
-        .isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.definition;
 
+import com.cronutils.model.CronType;
 import io.supervised.engine.child.ledger.CronSyntax;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -11,5 +12,10 @@ public final class CrontabSyntax implements CronSyntax {
   @Override
   public Optional<Instant> next(String expression, ZoneId zone, Instant after) {
     return CronTimetable.of(expression, zone).next(after);
+  }
+
+  @Override
+  public String portable(String expression) {
+    return WrappingRanges.asLists(expression, CronType.UNIX);
   }
 }

@@ -146,6 +146,7 @@ class SchedulesTest {
       0;30;*;*;*;*;*               | 2027-03-28T01:30+01:00 | 2027-03-28T03:30+02:00
       0;30;2;*;*;*;*               | 2026-10-25T02:10+01:00 | 2026-10-26T02:30+01:00
       0;30;*;*;*;*;*               | 2026-10-25T02:30+02:00 | 2026-10-25T02:30+01:00
+      0;30;0-23;*;*;*;*            | 2026-10-25T02:30+02:00 | 2026-10-25T02:30+01:00
       """)
   void calendar_expressions_have_their_ejb_meaning(
       String fields, OffsetDateTime after, OffsetDateTime next) {

@@ -80,6 +80,12 @@ class ScheduledMapperTest {
   }
 
   @Test
+  void a_range_wraps_in_the_syntax_of_quartz() {
+    assertThat(firstTicks(Valid.class, Map.of("nightly", "0 0 12,22-6 ? DEC-FEB SAT-TUE/3")))
+        .contains("nightly 2030-01-01T01:00:00Z");
+  }
+
+  @Test
   void each_schedule_that_cannot_be_mapped_is_one_error() {
     assertThat(firstTicks(Invalid.class, Map.of())).isEmpty();
     assertThat(errors)

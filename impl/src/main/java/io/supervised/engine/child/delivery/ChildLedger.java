@@ -180,7 +180,7 @@ public final class ChildLedger {
           DeliveryRules.checkName(
               "The time zone of a reminder", zone == null ? null : zone.getId()));
       Instant first = Instant.ofEpochMilli(rule.nextAfter(child.now().toEpochMilli()));
-      return reminder(new Route.ToSelf(checked, 0, rule), first, false, message);
+      return reminder(new Route.ToSelf(checked, 0, rule.portable()), first, false, message);
     });
   }
 

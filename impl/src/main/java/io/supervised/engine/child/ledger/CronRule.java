@@ -39,6 +39,11 @@ public record CronRule(String expression, String zone) {
     }
   }
 
+  /** The rule to store, which a node of an earlier release may have to evaluate. Requires that {@link #nextAfter} has succeeded. */
+  public CronRule portable() {
+    return new CronRule(SYNTAX.orElseThrow().portable(expression), zone);
+  }
+
   /** As {@link #nextAfter}, but empty instead of an exception. */
   OptionalLong tryNextAfter(long time) {
     try {

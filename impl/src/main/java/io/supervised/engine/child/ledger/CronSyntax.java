@@ -14,4 +14,9 @@ public interface CronSyntax {
    * @throws NoClassDefFoundError if the library is missing
    */
   Optional<Instant> next(String expression, ZoneId zone, Instant after);
+
+  /** Returns a valid expression in a form with the same times that every release can evaluate. Most expressions have that form already. */
+  default String portable(String expression) {
+    return expression;
+  }
 }
