@@ -17,6 +17,9 @@ package io.supervised.spi;
  * {@code S}, to which the allow-list, the size limits and the rules for changing a state between releases apply. The classes that
  * {@code S} names are allowed as if a method of a supervised bean declared them.
  *
+ * <p>For a generic class, {@code T} may be raw or have wildcards; the adapter applies whatever the type arguments of a value are. It also
+ * applies if {@code @Typed} omits this interface. Quarkus fails the build if it has dropped this interface from the bean's types.
+ *
  * <p>The deployment fails if two beans adapt the same type, or if {@code T} is an enum, an array, or a JDK value or collection that
  * Supervised stores itself. The bean must be {@code @ApplicationScoped}, {@code @Singleton} or {@code @Dependent}, and deployed on all
  * nodes; a node uses one instance. It must be thread-safe, and must neither call children nor modify its arguments.

@@ -86,7 +86,7 @@ final class Deployment {
   /** Records an enabled bean of any kind. */
   void enabled(Bean<?> bean, Annotated annotated) {
     alternatives.see(bean, annotated);
-    valueAdapters.see(bean);
+    valueAdapters.see(bean, annotated);
     if (annotated instanceof AnnotatedType<?> type && isSupervised(type.getJavaClass())) {
       beans.putIfAbsent(type.getJavaClass(), bean); // against synthetic ones of its archive
     }

@@ -98,7 +98,7 @@ public final class SupervisedRuntime {
 
   /** Registers any other enabled bean, which matters if it is a value adapter. */
   public void see(Bean<?> bean) {
-    deployment.valueAdapters().see(bean);
+    deployment.valueAdapters().see(bean, null);
   }
 
   /** Registers an injection point for validation. */

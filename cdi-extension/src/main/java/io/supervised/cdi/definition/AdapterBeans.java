@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
+import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Singleton;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the {@link ValueAdapter} beans of an application, and holds one instance of each. */
@@ -34,12 +36,20 @@ public final class AdapterBeans {
   private final Map<Bean<?>, Type> beans = new ConcurrentHashMap<>();
   private final List<AdapterDefinition> definitions = new CopyOnWriteArrayList<>();
 
-  /** Records an enabled bean if it is an adapter. */
-  public void see(Bean<?> bean) {
-    bean.getTypes().stream()
-        .filter(type -> AdapterDefinition.erasure(type) == ValueAdapter.class)
+  /**
+   * Records an enabled bean if it is an adapter. Its bean types do not suffice, because {@code @Typed} restricts them, and the container
+   * omits each type that has a wildcard.
+   *
+   * @param declaration its class or producer; null if the container shows none
+   */
+  public void see(Bean<?> bean, @Nullable Annotated declaration) {
+    Stream.concat(
+            bean.getTypes().stream()
+                .filter(type -> AdapterDefinition.erasure(type) == ValueAdapter.class),
+            Stream.ofNullable(declaration).map(Annotated::getBaseType))
+        .filter(type -> ValueAdapter.class.isAssignableFrom(AdapterDefinition.erasure(type)))
         .findFirst()
-        .ifPresent(type -> beans.put(bean, type));
+        .ifPresent(type -> beans.put(bean, AdapterRules.supertypeOf(type)));
   }
 
   /** Defines the adapters once all beans are known, and returns their problems. An alternative replaces the other adapters of its type. */
@@ -100,7 +110,7 @@ public final class AdapterBeans {
     OneInstance(BeanManager container, Bean<?> bean, Type type) {
       this.container = container;
       this.bean = bean;
-      this.type = type;
+      this.type = bean.getTypes().contains(type) ? type : Object.class;
     }
 
     @Override

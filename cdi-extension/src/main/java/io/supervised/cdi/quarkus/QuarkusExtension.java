@@ -98,6 +98,7 @@ public class QuarkusExtension implements BuildCompatibleExtension {
     }
     if (!bean.isSynthetic()) {
       points.scan(bean, messages);
+      HiddenAdapters.check(bean, messages);
     }
   }
 

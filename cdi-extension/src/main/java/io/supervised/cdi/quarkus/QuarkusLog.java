@@ -53,4 +53,11 @@ interface QuarkusLog extends BasicLogger {
           "%s is supervised, so it cannot use @Incoming, @Outgoing or @Channel: channels belong to a node, not to a child. Move"
               + " them to an @ApplicationScoped bean that calls this one, or that this one injects")
   String messaging(String bean);
+
+  @Message(
+      id = 2606,
+      value =
+          "%s implements ValueAdapter, but that is not among its bean types, so Quarkus hides the adapter. Remove @Typed, and"
+              + " replace each wildcard in the type arguments of ValueAdapter by a type variable or the raw type")
+  String hiddenAdapter(String type);
 }

@@ -43,7 +43,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -279,6 +282,87 @@ class ValueAdapterTest {
         port, Map.of(), Vault.class, Inbox.class, PathAdapter.class, RootedPathAdapter.class)) {
       assertThat(application.supervisor().child(Vault.class, "vault").proxy().keep(Path.of("a")))
           .isEqualTo(Path.of("/a"));
+    }
+  }
+
+  /** The node could copy these itself, so only their content shows that an adapter was applied. */
+  record Direct<T>(T content) {}
+
+  record Inherited<T>(T content) {}
+
+  record Produced<T>(T content) {}
+
+  record Restricted(String text) {}
+
+  abstract static class TextAdapter<T> implements ValueAdapter<T, List<?>> {
+    @Override
+    public List<?> toStored(T value) {
+      return List.of("adapted");
+    }
+  }
+
+  @Dependent
+  static class DirectAdapter implements ValueAdapter<Direct<?>, String> {
+    @Override
+    public String toStored(Direct<?> value) {
+      return "adapted";
+    }
+
+    @Override
+    public Direct<?> fromStored(String text) {
+      return new Direct<>(text);
+    }
+  }
+
+  @ApplicationScoped
+  static class InheritedAdapter extends TextAdapter<Inherited<? extends CharSequence>> {
+    @Override
+    public Inherited<? extends CharSequence> fromStored(List<?> stored) {
+      return new Inherited<>((String) stored.get(0));
+    }
+  }
+
+  @Singleton
+  @Typed(RestrictedAdapter.class)
+  static class RestrictedAdapter extends TextAdapter<Restricted> {
+    @Override
+    public Restricted fromStored(List<?> stored) {
+      return new Restricted((String) stored.get(0));
+    }
+
+    @Produces
+    @Typed
+    @SuppressWarnings("rawtypes")
+    static TextAdapter<Produced> produced() {
+      return new TextAdapter<>() {
+        @Override
+        public Produced fromStored(List<?> stored) {
+          return new Produced<>((String) stored.get(0));
+        }
+      };
+    }
+  }
+
+  @Test
+  void an_adapter_applies_although_a_wildcard_or_typed_hides_its_interface() {
+    try (Application application = Application.start(
+        port,
+        Map.of(),
+        Vault.class,
+        Inbox.class,
+        DirectAdapter.class,
+        InheritedAdapter.class,
+        RestrictedAdapter.class)) {
+      Vault vault = application.supervisor().child(Vault.class, "vault").proxy();
+      vault.keep(
+          List.of(new Direct<>(""), new Inherited<>(""), new Produced<>(""), new Restricted("")));
+      application.supervisor().restartChild("vault");
+      assertThat(vault.value())
+          .isEqualTo(List.of(
+              new Direct<>("adapted"),
+              new Inherited<>("adapted"),
+              new Produced<>("adapted"),
+              new Restricted("adapted")));
     }
   }
 

@@ -97,7 +97,7 @@ public final class Codec {
 
   /** Whether the objects of a class are written through an adapter. */
   public boolean adapts(Class<?> type) {
-    return context.adapters().of(type) != null && context.adapts();
+    return context.writingAdapter(type) != null;
   }
 
   int maxBytes() {

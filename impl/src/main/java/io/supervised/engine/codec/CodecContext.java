@@ -56,6 +56,22 @@ record CodecContext(
     return formats.allows(Adapters.LEVEL);
   }
 
+  /** The adapter of a class; null if there is none, or a member could not read what it writes. */
+  @Nullable
+  Adapter writingAdapter(Class<?> type) {
+    Adapter adapter = adapters.of(type);
+    return adapter != null && formats.allows(adapters.levelOf(adapter)) ? adapter : null;
+  }
+
+  /**
+   * Whether a class is refused as a serial proxy that changes values. Until its adapter can be used, an application that depends on the
+   * proxy keeps it, or its states could not be saved during the upgrade.
+   */
+  boolean refusesAsLossy(Class<?> type) {
+    return Adapters.isLossyProxy(type)
+        && (formats.allows(Adapters.levelReplacing(type)) || !writable().allows(type));
+  }
+
   /** The classes that all members can read. */
   AllowList writable() {
     return adapts() ? allowed : named;
@@ -64,8 +80,8 @@ record CodecContext(
   /** The adapter through which a stream writes an object; null if there is none, or Java serialization copies the object exactly. */
   @Nullable
   Adapter adapterInStream(Object object) {
-    return adapts() && !(object instanceof Enum) && !JdkTypes.isAllowed(object.getClass())
-        ? adapters.of(object.getClass())
+    return !(object instanceof Enum) && !JdkTypes.isAllowed(object.getClass())
+        ? writingAdapter(object.getClass())
         : null;
   }
 

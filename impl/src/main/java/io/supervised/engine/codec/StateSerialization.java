@@ -63,9 +63,9 @@ public record StateSerialization(Codec codec) {
     return codec.context().adapters();
   }
 
-  /** Whether all members can read adapted values. */
-  public boolean adapts() {
-    return codec.context().adapts();
+  /** The adapter of a class; null if there is none, or a member could not read what it writes. */
+  public @Nullable Adapter writingAdapter(Class<?> type) {
+    return codec.context().writingAdapter(type);
   }
 
   public boolean allows(Adapter adapter) {

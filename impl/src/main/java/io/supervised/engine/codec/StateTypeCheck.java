@@ -192,7 +192,7 @@ public final class StateTypeCheck {
       warn(
           path,
           type,
-          "which cannot be serialized. Add a ValueAdapter bean, use plain data such as a record, a list or a string, or mark the field transient");
+          "which cannot be serialized. Add a ValueAdapter bean, use plain data such as a record, a list or a string, or mark the field transient if its value may be lost");
     }
   }
 

@@ -181,7 +181,7 @@ class ValueOutput extends ObjectOutputStream {
   protected void annotateClass(Class<?> type) throws IOException {
     if (firstFailure.isFound()) {
       return;
-    } else if (Adapters.isLossyProxy(type) && context.adapts()) {
+    } else if (context.refusesAsLossy(type)) {
       throw firstFailure.report(Kind.LOSSY, type.getTypeName(), candidate -> false);
     } else if (!context.writable().allows(type) && !Surrogates.isSurrogate(type)) {
       throw firstFailure.report(

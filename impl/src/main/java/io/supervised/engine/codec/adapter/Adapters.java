@@ -20,6 +20,9 @@ public final class Adapters {
   /** The format level from which values are written through adapters, own serial proxies, and the surrogates of plain objects. */
   public static final int LEVEL = 4;
 
+  /** The format level from which the trees of Jackson 3, and of a relocated Jackson, are written through their adapter. */
+  private static final int OTHER_JACKSON_LEVEL = 5;
+
   private final Map<Class<?>, Adapter> application;
   private final ClassLoader loader;
 
@@ -85,14 +88,37 @@ public final class Adapters {
     return value instanceof Set<?> set ? set.size() : 0;
   }
 
-  /** Whether an adapter makes the serial proxy of a class unnecessary. That of protobuf would create any class that its input names. */
+  /** The format level from which all members can read what an adapter writes. */
+  public int levelOf(Adapter adapter) {
+    String type = adapter.type().getName();
+    return type.endsWith(JacksonNodes.TYPE) && !adapter.equals(application.get(adapter.type()))
+        ? levelOfJackson(type)
+        : LEVEL;
+  }
+
+  private static int levelOfJackson(String type) {
+    return type.equals(JacksonNodes.JACKSON_2) ? LEVEL : OTHER_JACKSON_LEVEL;
+  }
+
+  /**
+   * Whether an adapter makes the serial proxy of a class unnecessary. A later adapter does not, because stored values have the proxy. That
+   * of protobuf would create any class that its input names.
+   */
   public boolean replacesProxyOf(Class<?> type) {
-    return of(type) != null || type.getPackageName().equals(ProtobufMessages.PACKAGE);
+    Adapter adapter = of(type);
+    return (adapter != null && levelOf(adapter) == LEVEL)
+        || type.getPackageName().equals(ProtobufMessages.PACKAGE);
   }
 
   /** Whether a class is the serial proxy of an adapted class, and does not restore it exactly. */
   public static boolean isLossyProxy(Class<?> type) {
-    return type.getName().equals(JacksonNodes.SERIAL_PROXY);
+    return type.getName().endsWith(JacksonNodes.SERIAL_PROXY);
+  }
+
+  /** The format level from which an adapter takes the place of such a proxy. */
+  public static int levelReplacing(Class<?> lossyProxy) {
+    return levelOfJackson(
+        lossyProxy.getName().replace(JacksonNodes.SERIAL_PROXY, JacksonNodes.TYPE));
   }
 
   /** The adapter of a concrete class does not apply to a subclass, whose own content it would drop. */
@@ -149,7 +175,7 @@ public final class Adapters {
   private static Optional<Adapter> createBuiltIn(Class<?> type) {
     if (type.getName().equals(JsonValues.TYPE)) {
       return Optional.of(JsonValues.adapter(type));
-    } else if (type.getName().equals(JacksonNodes.TYPE)) {
+    } else if (type.getName().endsWith(JacksonNodes.TYPE)) {
       return Optional.of(JacksonNodes.adapter(type));
     }
     return Optional.ofNullable(JdkAdapters.of(type))

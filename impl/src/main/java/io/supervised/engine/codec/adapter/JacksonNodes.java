@@ -12,21 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the trees of Jackson 2 to maps, lists and the Java values of their leaves, each with its own class. A missing node is an empty
+ * Maps the trees of Jackson 2 and 3 to maps, lists and the Java values of their leaves, each with its own class. A missing node is an empty
  * {@code Optional}, and a POJO node a reference. A nested object or array stays in the form as it is, and is adapted in turn, because
  * the application may hold it too.
  */
 final class JacksonNodes {
 
   /** Joined at run time, because the build relocates each constant that names a class of Jackson. */
-  static final String TYPE =
+  static final String JACKSON_2 =
       String.join(".", "com", "fasterxml", "jackson", "databind", "JsonNode");
 
-  /** The serial proxy of all nodes. It holds JSON text, which loses the class and the digits of numbers. */
-  static final String SERIAL_PROXY = TYPE.replace("JsonNode", "node.NodeSerialization");
+  /** The end of the name, which is the same in both versions, and in a copy that a library has relocated. */
+  static final String TYPE = ".databind.JsonNode";
+
+  /** Likewise for the serial proxy of all nodes. It holds JSON text, which loses the class and the digits of numbers. */
+  static final String SERIAL_PROXY = ".databind.node.NodeSerialization";
 
   private final Class<?> type;
   private final Class<?> objectType;
@@ -51,17 +55,19 @@ final class JacksonNodes {
     arrayType = nodeClass("ArrayNode");
     pojoType = nodeClass("POJONode");
     Class<?> factories = nodeClass("JsonNodeFactory");
-    factory = LibraryMethod.of(factories, "withExactBigDecimals", boolean.class).callStatic(false);
+    factory = LibraryMethod.constant(factories, "instance");
     nullNode = LibraryMethod.of(nodeClass("NullNode"), "getInstance").callStatic();
     missingNode = LibraryMethod.of(nodeClass("MissingNode"), "getInstance").callStatic();
-    fields = LibraryMethod.of(type, "fields");
+    boolean version2 =
+        Stream.of(type.getMethods()).anyMatch(each -> each.getName().equals("fields"));
+    fields = LibraryMethod.of(type, version2 ? "fields" : "properties");
     getPojo = LibraryMethod.of(pojoType, "getPojo");
     createObject = LibraryMethod.of(factories, "objectNode");
     createArray = LibraryMethod.of(factories, "arrayNode");
     createPojo = LibraryMethod.of(factories, "pojoNode", Object.class);
     set = LibraryMethod.of(objectType, "set", String.class, type);
     add = LibraryMethod.of(arrayType, "add", type);
-    addLeaf("TextNode", "textValue");
+    addLeaf(version2 ? "TextNode" : "StringNode", version2 ? "textValue" : "stringValue");
     addLeaf("BooleanNode", "booleanValue");
     addLeaf("BinaryNode", "binaryValue");
     addLeaf("ShortNode", "shortValue");
@@ -76,7 +82,7 @@ final class JacksonNodes {
   static Adapter adapter(Class<?> type) {
     JacksonNodes nodes = new JacksonNodes(type);
     return new Adapter(
-        AdaptedShapes.builtIn(TYPE),
+        AdaptedShapes.builtIn(type.getName()),
         type,
         Object.class,
         List.of(),
@@ -106,7 +112,9 @@ final class JacksonNodes {
   private @Nullable Object toForm(Object node) {
     if (node.getClass() == objectType) {
       Map<Object, @Nullable Object> members = new LinkedHashMap<>();
-      ((Iterator<?>) fields.call(node)).forEachRemaining(each -> {
+      Object all = fields.call(node);
+      Iterator<?> entries = all instanceof Iterable<?> set ? set.iterator() : (Iterator<?>) all;
+      entries.forEachRemaining(each -> {
         Map.Entry<?, ?> member = (Map.Entry<?, ?>) each;
         members.put(member.getKey(), part(member.getValue()));
       });

@@ -28,6 +28,15 @@ record LibraryMethod(Method method) {
     }
   }
 
+  /** Reads a public static field. */
+  static Object constant(Class<?> owner, String name) {
+    try {
+      return owner.getField(name).get(null);
+    } catch (ReflectiveOperationException otherVersion) {
+      throw new IllegalStateException(otherVersion);
+    }
+  }
+
   Object callStatic(@Nullable Object... arguments) {
     return call(null, arguments);
   }

@@ -28,7 +28,7 @@ public interface CodecMessages {
       id = Message.NONE,
       value =
           "A class of the JDK, its subclass or an inner class cannot be stored by field either. Add a ValueAdapter bean for it,"
-              + " pass only the data that the receiver needs, mark the field transient, or make a nested class static")
+              + " pass only the data that the receiver needs, make a nested class static, or mark the field transient if its value may be lost")
   String notByField();
 
   @Message(
@@ -94,8 +94,9 @@ public interface CodecMessages {
   @Message(
       id = 7306,
       value =
-          "%s cannot be serialized: a class with its own serial form writes a JSON tree as %s, which changes its numbers."
-              + " Hold the tree in a field that is not transient, or outside that class")
+          "%s cannot be serialized: Java serialization would write a JSON tree as %s, which changes its numbers."
+              + " Hold the tree in a field that is not transient, or outside a class with its own serial form."
+              + " A tree of Jackson 3 also needs format level 5: complete the upgrade of all nodes")
   SerializationException lossyProxy(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 
   @Message(

@@ -22,11 +22,19 @@ public final class AdapterRules {
   /** Defines an adapter outside a container, with the type arguments that its class gives to {@link ValueAdapter}. */
   public static AdapterDefinition define(ValueAdapter<?, ?> instance) {
     Class<?> type = instance.getClass();
-    Type supertype = Stream.of(type.getGenericInterfaces())
+    return AdapterDefinition.of(type.getName(), supertypeOf(type), () -> instance);
+  }
+
+  /** {@link ValueAdapter} with the type arguments that a subtype gives to it. */
+  public static Type supertypeOf(Type adapter) {
+    Stream<Type> nearest = adapter instanceof Class<?> plain
+        ? Stream.of(plain.getGenericInterfaces())
+        : Stream.empty();
+    return Stream.concat(Stream.of(adapter), nearest)
         .filter(direct -> AdapterDefinition.erasure(direct) == ValueAdapter.class)
         .findFirst()
-        .orElseGet(() -> new Resolved(DeclaredType.of(type).asSupertype(ValueAdapter.class)));
-    return AdapterDefinition.of(type.getName(), supertype, () -> instance);
+        .orElseGet(
+            () -> new Resolved(DeclaredType.ANY.resolve(adapter).asSupertype(ValueAdapter.class)));
   }
 
   /** Presents an inherited supertype as a container would. */

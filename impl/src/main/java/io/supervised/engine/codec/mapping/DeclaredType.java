@@ -83,7 +83,7 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
     return adapted.resolve(adapter.form(), adapter.variables());
   }
 
-  private DeclaredType resolve(Type type) {
+  DeclaredType resolve(Type type) {
     return resolve(type, List.of(raw.getTypeParameters()));
   }
 

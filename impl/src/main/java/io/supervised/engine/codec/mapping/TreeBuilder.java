@@ -194,10 +194,8 @@ public final class TreeBuilder {
     if (child != null) {
       return fields(child, schema.model(child.getClass()), path);
     }
-    Adapter adapter = serialization.adapters().of(object.getClass());
-    return adapter != null && serialization.adapts()
-        ? adapted(object, adapter, path)
-        : unadapted(object, path);
+    Adapter adapter = serialization.writingAdapter(object.getClass());
+    return adapter != null ? adapted(object, adapter, path) : unadapted(object, path);
   }
 
   private TreeNode adapted(Object object, Adapter adapter, FieldPath path) {
