@@ -151,7 +151,8 @@ public interface Child<T> {
    *
    * @param <R> the result type
    * @param read calls one {@link ReadOnly} method of the child
-   * @param condition runs on a supervisor thread of this node, for the present value and then for each new one; it is never serialized
+   * @param condition runs on a supervisor thread of this node, for the present value and then for the result of every further read, even
+   *     if that equals the previous one; it is never serialized
    * @param timeout positive, and capped at 100 years
    * @return a stage that completes with the first value that satisfies the condition
    * @throws IllegalArgumentException if the timeout is not positive, or as {@link #watch}
@@ -172,11 +173,12 @@ public interface Child<T> {
    *
    * <ul>
    *   <li>The method runs in the child's turn, with the arguments and the call context that this method has captured. Its result must depend only
-   *       on them and on the kept state. The first read of a subscription is an ordinary call, which can create an entity.
-   *   <li>A subscriber gets only committed values, in the order of their commits, and no value that equals the previous one. Values are not
-   *       queued: a subscriber that is slow or has no demand skips to the latest one.
+   *       on them and on the kept state. The first read of a subscription is an ordinary call, which can create an entity. It needs no demand.
+   *   <li>A subscriber gets only committed values, in the order of their commits, each as a copy of its own. It gets no value whose serialized
+   *       form is that of the previous one; {@code equals} is not used. Values are not queued: a subscriber that is slow or has no demand skips to the latest one.
    *   <li>A subscription continues across failover, moves, passivation and outages. It holds no thread, and prevents neither passivation nor
-   *       expiry. Each subscription reads the value once for each change that it sees.
+   *       expiry. The subscriptions of a node that have the same method, arguments and call context share their reads. A node has at most 16
+   *       reads in flight to one child.
    *   <li>A subscription never completes normally. It ends when it is cancelled, or with {@code onError}.
    * </ul>
    *

@@ -84,12 +84,12 @@ public final class TestCluster {
 
   /**
    * Lets time pass on all nodes as it would in production, without waiting for it. The clock steps from one due time to the next, and
-   * stands still until the work of that instant has ended, including the reliable messages, one-way calls and observers of cluster-wide
-   * events that it causes.
+   * stands still until the work of that instant has ended, including the reliable messages, one-way calls, observers of cluster-wide
+   * events, subscribers of {@link io.supervised.Child#watch} and actions that depend on {@link io.supervised.Child#await} that it causes.
    *
    * <p>This covers reminders, the backoff of failed deliveries, {@link io.supervised.Every}, {@link io.supervised.Cron}, scheduled
-   * tasks, passivation and expiry, also those that are set meanwhile. Work that is due at the same instant runs in any order. Deadlines,
-   * leases and restart delays use real time. Each step takes a few milliseconds; {@link #advanceTime} skips a long period at once.
+   * tasks, passivation, expiry and the timeouts of {@code await}, also those that are set meanwhile. Work that is due at the same instant runs
+   * in any order. Deadlines, leases and restart delays use real time. Each step takes a few milliseconds; {@link #advanceTime} skips a long period at once.
    *
    * @param time zero to 100 years
    * @throws IllegalArgumentException if the time is out of range

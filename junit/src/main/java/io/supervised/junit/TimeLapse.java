@@ -2,6 +2,7 @@ package io.supervised.junit;
 
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.call.broadcast.EventTraffic;
+import io.supervised.engine.call.watch.WatchTraffic;
 import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import io.supervised.engine.node.probe.NodeDeliveryProbe.Progress;
 import io.supervised.engine.node.probe.NodeTimerProbe;
@@ -26,7 +27,10 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
 
   /** The pending work of all nodes. A scan is not atomic, so only two equal ones in a row count. */
   private record Scan(
-      List<Progress> deliveries, List<Map<String, Duration>> timers, List<EventTraffic> events) {
+      List<Progress> deliveries,
+      List<Map<String, Duration>> timers,
+      List<EventTraffic> events,
+      List<WatchTraffic> watches) {
 
     List<String> busyChildren() {
       Stream<String> timed = timers.stream()
@@ -41,7 +45,8 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
     boolean isIdle() {
       return deliveries.stream().allMatch(Progress::isIdle)
           && busyChildren().isEmpty()
-          && EventTraffic.isIdle(events);
+          && EventTraffic.isIdle(events)
+          && WatchTraffic.isIdle(watches);
     }
 
     Stream<Duration> waits(Instant now) {
@@ -98,8 +103,11 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
       } else if (System.nanoTime() - since > PATIENCE.toNanos()) {
         throw new AssertionError("The work that is due at " + clock.instant()
             + " has not ended after " + PATIENCE + ". Check the children " + scan.busyChildren()
-            + ", any that are starting or stopping, and the event observers "
-            + EventTraffic.busy(scan.events()).toList());
+            + ", any that are starting or stopping, the event observers "
+            + EventTraffic.busy(scan.events()).toList()
+            + ", the subscribers of "
+            + WatchTraffic.busy(scan.watches()).distinct().toList()
+            + ", and the actions that depend on a wait");
       }
       LockSupport.parkNanos(pause);
     }
@@ -109,7 +117,8 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
     return new Scan(
         deliveries(),
         timers().map(NodeTimerProbe::waits).toList(),
-        probes.get().map(NodeDeliveryProbe::events).toList());
+        probes.get().map(NodeDeliveryProbe::events).toList(),
+        timers().map(NodeTimerProbe::watches).toList());
   }
 
   private List<Progress> deliveries() {

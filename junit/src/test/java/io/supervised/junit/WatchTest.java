@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Child;
+import io.supervised.ChildContext;
 import io.supervised.Concurrent;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.NoSuchChildException;
 import io.supervised.OverloadedException;
 import io.supervised.ReadOnly;
+import io.supervised.Receive;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import jakarta.annotation.PostConstruct;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +38,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {WatchTest.Counter.class, WatchTest.Scratch.class},
+    beans = {WatchTest.Counter.class, WatchTest.Scratch.class, WatchTest.Order.class},
     settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
 class WatchTest {
 
@@ -90,6 +94,86 @@ class WatchTest {
     @ReadOnly
     int count() {
       return count;
+    }
+  }
+
+  /** Equal to every other one, as an object whose {@code equals} compares only its id. */
+  static class Payment {
+    String status = "pending";
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Payment;
+    }
+
+    @Override
+    public int hashCode() {
+      return 0;
+    }
+  }
+
+  record Timeout() {}
+
+  record Settle() {}
+
+  @SupervisedEntity
+  static class Order {
+    static final AtomicInteger READS = new AtomicInteger();
+
+    @Inject
+    ChildContext self;
+
+    @Keep
+    private Payment payment = new Payment();
+
+    @Keep
+    private List<String> items = new ArrayList<>(List.of("tea"));
+
+    @Keep
+    private boolean timedOut;
+
+    void place(Duration untilPayment) {
+      self.remind("payment", untilPayment, new Settle());
+      self.remind("timeout", untilPayment.plusMillis(100), new Timeout());
+    }
+
+    @Receive
+    void on(Settle settle) {
+      payment.status = "settled";
+    }
+
+    @Receive
+    void on(Timeout timeout) {
+      timedOut = true;
+    }
+
+    void cancelTimeout() {
+      self.cancelReminder("timeout");
+    }
+
+    void clear() {
+      items.clear();
+    }
+
+    @ReadOnly
+    Payment payment() {
+      return payment;
+    }
+
+    @ReadOnly
+    List<String> items() {
+      return items;
+    }
+
+    @ReadOnly
+    boolean timedOut() {
+      return timedOut;
+    }
+
+    @ReadOnly
+    int sizePlus(int more) {
+      READS.incrementAndGet();
+      return items.size() + more;
     }
   }
 
@@ -202,6 +286,75 @@ class WatchTest {
         .endsWith("SUPV07801");
   }
 
+  @Test
+  void waits_compare_serialized_results_share_their_reads_and_follow_the_clock(TestCluster cluster)
+      throws Exception {
+    TestNode caller = cluster.node(0);
+    TestNode holder = cluster.start();
+    cluster.settle();
+    Entities<Order> orders = caller.supervisor().entities(Order.class);
+    orders.get("remote").payment();
+    caller.supervisor().move(orders.child("remote").name(), holder.name());
+
+    checkClock(orders.child("remote"), cluster);
+    checkComparison(orders.child("compared"), cluster);
+    checkSharing(orders.child("shared"), cluster);
+  }
+
+  private static void checkClock(Child<Order> order, TestCluster cluster) {
+    Predicate<Payment> settled = payment -> payment.status.equals("settled");
+    CompletionStage<Payment> impatient = order.await(Order::payment, settled, HOUR.minusMillis(1));
+    CompletionStage<Void> cancelled = order
+        .await(Order::payment, settled, HOUR.multipliedBy(2))
+        .thenRun(() -> order.run(Order::cancelTimeout));
+    order.run(each -> each.place(HOUR));
+
+    cluster.elapse(HOUR.multipliedBy(3));
+
+    assertThat(cancelled).isCompleted();
+    assertThat(order.call(Order::timedOut)).isFalse();
+    assertThatThrownBy(() -> impatient.toCompletableFuture().getNow(null))
+        .hasMessageContaining("SUPV07805");
+  }
+
+  private static void checkComparison(Child<Order> order, TestCluster cluster) throws Exception {
+    Signals payments = Signals.of(order.watch(Order::payment), Long.MAX_VALUE);
+    Signals changing = Signals.of(order.watch(Order::items), Long.MAX_VALUE);
+    Signals other = Signals.of(order.watch(Order::items), Long.MAX_VALUE);
+    AtomicInteger tests = new AtomicInteger();
+    var unused = order.await(Order::timedOut, any -> tests.incrementAndGet() < 0, HOUR);
+    cluster.elapse(Duration.ZERO);
+    assertThat(((Payment) payments.next()).status).isEqualTo("pending");
+    ((List<?>) changing.next()).clear();
+    assertThat(other.next()).isEqualTo(List.of("tea"));
+    int before = tests.get();
+
+    order.run(Order::clear);
+    cluster.elapse(Duration.ZERO);
+    assertThat(changing.received).containsExactly(List.of());
+    assertThat(payments.received).as("after an unrelated change").isEmpty();
+    assertThat(tests).hasValue(before + 1);
+
+    order.run(each -> each.on(new Settle()));
+    assertThat(((Payment) payments.next()).status).isEqualTo("settled");
+  }
+
+  private static void checkSharing(Child<Order> order, TestCluster cluster) throws Exception {
+    List<Signals> subscribers = IntStream.range(0, 1_000)
+        .mapToObj(n -> Signals.of(order.watch(each -> each.sizePlus(n % 2)), Long.MAX_VALUE))
+        .toList();
+    cluster.elapse(Duration.ZERO);
+    Order.READS.set(0);
+
+    order.run(Order::clear);
+    cluster.elapse(Duration.ZERO);
+
+    assertThat(Order.READS).as("one for each argument").hasValue(2);
+    for (int n = 0; n < subscribers.size(); n++) {
+      assertThat(subscribers.get(n).received).containsExactly(1 + n % 2, n % 2);
+    }
+  }
+
   /** Also shows that the waits so far have released their places. */
   private static void checkBound(Child<Counter> counter) throws Exception {
     Flow.Publisher<Integer> counts = counter.watch(Counter::count);
@@ -235,7 +388,8 @@ class WatchTest {
       counters(victim).get(id).add(1);
       assertThat(watches.get(id).next()).isEqualTo(1);
     }
-    CompletionStage<Integer> done = counters.child(1).await(Counter::count, n -> n == 2, HOUR);
+    CompletionStage<Integer> done =
+        counters.child(1).await(Counter::count, n -> n == 2, HOUR.multipliedBy(2));
     assertThat(outcome(counters.child(1).await(Counter::count, n -> true, MINUTE)))
         .isOne();
 

@@ -43,7 +43,7 @@ record CallPlan(
         type, BeanMethods.MESSAGE, null, false, true, true, false, KeyParameters.NONE);
   }
 
-  /** The plan of a read for a watch, which compares successive results and so needs copies. */
+  /** The plan of a read for a watch, which encodes the result after the child's turn and so needs a copy. */
   CallPlan copying() {
     return new CallPlan(type, key, deadline, oneWay, returnsStage, receives, false, keyParameter);
   }

@@ -19,6 +19,7 @@ import io.supervised.engine.child.mailbox.CallerThread;
 import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ public final class CallRouter {
 
   /** The name and value that end the context of a call which must not create its child.  */
   private static final List<String> EXISTING_ONLY = List.of("\0existing", "");
+
+  /** The names of W3C Trace Context. */
+  private static final Set<String> TRACE_HEADERS = Set.of("traceparent", "tracestate");
 
   private final ChildLocations cluster;
   private final LocalCallContext local;
@@ -489,7 +494,13 @@ public final class CallRouter {
     @Nullable
     Object[] arguments = plan.localArguments(local.codec(), query.call().args());
     List<String> context = local.propagation().capture(child, false);
-    return new WatchedMethod(watches, child, version -> {
+    Object identity = List.of(
+        plan,
+        ByteBuffer.wrap(local.codec().encode(arguments, PendingCall.ARGUMENT)),
+        withoutTrace(context),
+        existingOnly,
+        timeoutOf(plan, within));
+    return new WatchedMethod(watches, child, identity, local.codec(), version -> {
       PendingCall call = new PendingCall(
           child,
           plan,
@@ -507,6 +518,14 @@ public final class CallRouter {
       var unused = call.outcome().thenAcceptAsync(outcome -> complete(result, outcome), callbacks);
       return result;
     });
+  }
+
+  /** Each request has a trace of its own, so watches from different requests would otherwise never be equal. */
+  private static List<String> withoutTrace(List<String> context) {
+    return IntStream.range(0, context.size())
+        .filter(at -> !TRACE_HEADERS.contains(context.get(at - at % 2)))
+        .mapToObj(context::get)
+        .toList();
   }
 
   private Duration timeoutOf(CallPlan plan, @Nullable Duration within) {

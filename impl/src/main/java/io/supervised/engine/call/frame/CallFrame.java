@@ -85,7 +85,7 @@ public sealed interface CallFrame {
   record Past(boolean complete, boolean replyRequested, List<String> events) implements CallFrame {}
 
   /**
-   * Asks the holder of a child for one {@link Notice}, and replaces the previous request of that watch.
+   * Asks the holder of a child for one {@link Notice}, and replaces the previous request with that id.
    *
    * @param known the notice is due once the child's version does not begin with this; empty to withdraw the request
    */

@@ -4,13 +4,17 @@ import io.supervised.engine.call.frame.CallFrame.Interest;
 import io.supervised.engine.call.frame.CallFrame.Notice;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.location.LocalChildren;
+import io.supervised.engine.call.watch.WatchTraffic.Watcher;
 import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.core.member.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -19,7 +23,7 @@ import java.util.function.Predicate;
 final class WatchedChildren {
 
   /** Removes the interests of a node that has failed, or has turned to another holder. */
-  private static final long EXPIRY_NANOS = 3 * Watch.RENEWAL_NANOS;
+  private static final long EXPIRY_NANOS = 3 * SharedWaits.RENEWAL_NANOS;
 
   private final ChildLocations cluster;
   private final LocalChildren children;
@@ -27,8 +31,6 @@ final class WatchedChildren {
   private final Executor executor;
   private final BiConsumer<NodeId, Notice> sender;
   private final Map<String, Map<Watcher, Known>> interests = new ConcurrentHashMap<>();
-
-  private record Watcher(NodeId node, long watch) {}
 
   private record Known(StateVersion version, long renewed) {}
 
@@ -106,6 +108,24 @@ final class WatchedChildren {
       interests.remove(child);
     }
     return true;
+  }
+
+  /** The interests whose version is still that of their child, for a test. Blocks. */
+  Set<Watcher> current() {
+    Set<Watcher> current = new HashSet<>();
+    for (String child : interests.keySet()) {
+      children
+          .versionOf(child)
+          .toCompletableFuture()
+          .completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS) // the node may be stopping
+          .join()
+          .ifPresent(version -> interestsIn(child).forEach((watcher, known) -> {
+            if (known.version().matches(version)) {
+              current.add(watcher);
+            }
+          }));
+    }
+    return current;
   }
 
   synchronized void expire() {

@@ -3,6 +3,7 @@ package io.supervised.engine.call.watch;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.watch.WatchLog;
+import io.supervised.engine.codec.Codec;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
@@ -15,20 +16,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * A read-only call whose result can be awaited or subscribed to.
  *
- * @param reads makes the call, given the version of the state that the watch knows
+ * @param identity equal for two calls to the child if one can answer for the other
+ * @param reads makes the call, given the version of the state that the watch knows. Its stage completes on a thread that may block.
  */
-public record WatchedMethod(Watches node, String child, Function<String, CompletionStage<?>> reads)
+public record WatchedMethod(
+    Watches node,
+    String child,
+    Object identity,
+    Codec codec,
+    Function<String, CompletionStage<?>> reads)
     implements Flow.Publisher<Object> {
+
+  private static final String RESULT = "result";
+
+  byte[] encode(@Nullable Object value) {
+    return codec.encode(new @Nullable Object[] {value}, RESULT);
+  }
+
+  @Nullable
+  Object decode(byte[] encoded) {
+    return codec.decode(encoded, 0, encoded.length, RESULT)[0];
+  }
 
   @Override
   public void subscribe(Flow.Subscriber<? super Object> subscriber) {
     Watch watch = new Watch(
-        node,
-        child,
-        reads,
+        this,
         ChronoUnit.FOREVER.getDuration(),
         new Publishing(requireNonNull(subscriber, "subscriber")));
-    subscriber.onSubscribe(watch);
+    watch.announce();
     try {
       watch.start();
     } catch (RuntimeException refused) {
@@ -39,14 +55,24 @@ public record WatchedMethod(Watches node, String child, Function<String, Complet
   public CompletableFuture<@Nullable Object> await(
       Predicate<@Nullable Object> condition, Duration timeout) {
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-    Watch watch = new Watch(node, child, reads, timeout, new Awaiting(condition, result));
-    watch.request(Long.MAX_VALUE);
+    Watch watch = new Watch(this, timeout, new Awaiting(condition, result));
+    watch.announce();
     watch.start();
     var unused = result.whenComplete((value, failure) -> watch.cancel());
     return result;
   }
 
   private record Publishing(Flow.Subscriber<? super Object> subscriber) implements Watch.Observer {
+
+    @Override
+    public void onStart(Watch watch) {
+      subscriber.onSubscribe(watch);
+    }
+
+    @Override
+    public boolean wantsRepetitions() {
+      return false;
+    }
 
     @Override
     public void onValue(Watch watch, @Nullable Object value) {
@@ -66,6 +92,16 @@ public record WatchedMethod(Watches node, String child, Function<String, Complet
   private record Awaiting(
       Predicate<@Nullable Object> condition, CompletableFuture<@Nullable Object> result)
       implements Watch.Observer {
+
+    @Override
+    public void onStart(Watch watch) {
+      watch.request(Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean wantsRepetitions() {
+      return true;
+    }
 
     @Override
     public void onValue(Watch watch, @Nullable Object value) {

@@ -6,16 +6,21 @@ import io.supervised.engine.call.frame.CallFrame.Interest;
 import io.supervised.engine.call.frame.CallFrame.Notice;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.location.LocalChildren;
+import io.supervised.engine.call.watch.WatchTraffic.Watcher;
 import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the {@link Watch}es of this node to the {@link WatchedChildren} of all nodes. Thread-safe. */
@@ -28,12 +33,19 @@ public final class Watches {
 
   final ChildLocations cluster;
   final LongSupplier clock;
+
+  /** The clock of timeouts, which a test can replace. */
+  final LongSupplier timerClock;
+
   final Scheduler scheduler;
-  final Executor callbacks;
+  final SharedReads reads = new SharedReads(this);
+  final SharedWaits waits = new SharedWaits(this);
+  private final Executor callbacks;
   private final BiPredicate<NodeId, CallFrame> peers;
   private final WatchedChildren watched;
-  private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
-  private final AtomicLong ids = new AtomicLong();
+  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+  private final AtomicLong submittedTasks = new AtomicLong();
+  private final AtomicLong endedTasks = new AtomicLong();
   private boolean closed;
 
   /** {@code peers} sends a frame to another node, and returns false if it was certainly not sent. */
@@ -46,14 +58,24 @@ public final class Watches {
       Executor callbacks) {
     this.cluster = cluster;
     this.clock = clock;
+    this.timerClock =
+        children.host().<LongSupplier>map(host -> host.timerClock()::nanoTime).orElse(clock);
     this.peers = peers;
     this.scheduler = scheduler;
     this.callbacks = callbacks;
     this.watched = new WatchedChildren(cluster, children, clock, callbacks, this::send);
   }
 
-  long nextId() {
-    return ids.incrementAndGet();
+  /** Runs a task that may block. */
+  void execute(Runnable task) {
+    submittedTasks.incrementAndGet();
+    callbacks.execute(() -> {
+      try {
+        task.run();
+      } finally {
+        endedTasks.incrementAndGet();
+      }
+    });
   }
 
   /** Throws if the node has too many watches, or is stopping. */
@@ -63,11 +85,13 @@ public final class Watches {
     } else if (watches.size() >= MAX_WATCHES) {
       throw WatchLog.LOG.tooMany(watch.child(), MAX_WATCHES);
     }
-    watches.put(watch.id(), watch);
+    watches.add(watch);
   }
 
   void remove(Watch watch) {
-    watches.remove(watch.id());
+    var unused = waits.remove(watch);
+    reads.remove(watch);
+    watches.remove(watch);
   }
 
   /** Returns false if the frame was certainly not sent. */
@@ -84,10 +108,7 @@ public final class Watches {
     if (frame instanceof Interest interest) {
       watched.onInterest(from, interest);
     } else if (frame instanceof Notice notice) {
-      Watch watch = watches.get(notice.watch());
-      if (watch != null) {
-        callbacks.execute(() -> watch.onNotice(notice.changed()));
-      }
+      execute(() -> reads.add(waits.onNotice(notice.watch(), notice.changed())));
     }
   }
 
@@ -101,16 +122,43 @@ public final class Watches {
     watched.compareAll(children);
   }
 
-  /** Follows children to their new holders, and renews and expires interests. */
+  /** Follows children to their new holders, renews and expires interests, and schedules timeouts. */
   public void check() {
-    watches.values().forEach(Watch::check);
+    watches.forEach(Watch::scheduleTimeout);
+    waits.check();
     watched.expire();
+  }
+
+  /** Ends the waits whose timeout has expired after a step of a test's clock. */
+  public void clockChanged() {
+    watches.forEach(Watch::failIfTimedOut);
+  }
+
+  /** For a test. Blocks. A watch that repeats a failed read or lacks quorum is left out, because only real time can help it. */
+  public WatchTraffic traffic() {
+    long ended = endedTasks.get();
+    Map<Watcher, String> open = new HashMap<>();
+    for (Watch watch : watches) {
+      if (!watch.isRetrying() && !cluster.hasLostQuorum()) {
+        open.put(new Watcher(cluster.self(), waits.interestOf(watch)), watch.child());
+      }
+    }
+    return new WatchTraffic(open, watched.current(), submittedTasks.get(), ended);
+  }
+
+  /** The time until the first timeout of each child's watches, for a test. */
+  public Map<String, Duration> timeouts() {
+    return watches.stream()
+        .collect(Collectors.toMap(
+            Watch::child,
+            watch -> Duration.ofNanos(watch.nanosLeft()),
+            BinaryOperator.minBy(Duration::compareTo)));
   }
 
   public void close() {
     synchronized (this) {
       closed = true;
     }
-    watches.values().forEach(watch -> watch.fail(WatchLog.LOG.stopping(watch.child())));
+    watches.forEach(watch -> watch.fail(WatchLog.LOG.stopping(watch.child())));
   }
 }
