@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An id is any text of 1 to {@value #MAX_ID_LENGTH} Unicode code points, and is compared exactly. A {@code long} or a {@code UUID} stands
  * for its text, so {@code 42} and {@code "42"} are the same id. Each type has its own ids. All methods throw
- * {@link IllegalArgumentException} for a null id. For an empty or too long id, {@code ifExists} and {@code delete} find no entity, and the other
- * methods throw that exception.
+ * {@link IllegalArgumentException} for a null id. For an empty or too long id, {@code ifExists}, {@code read} and {@code delete} find no entity, and
+ * the other methods throw that exception.
  *
  * <p>{@link #ifExists(String)}, {@link #ids()} and {@link #count()} cover active and passivated entities on all nodes, and activate none. They
  * throw {@link NotExecutedException} if this node is not running, has lost quorum, or cannot give a current answer within
  * {@code supervised.call.deadline}.
  *
- * <p>The calls, lookups and deletions of one entity are linearizable; {@code ids} and {@code count} are not, and include a deleted entity
+ * <p>The calls, lookups, reads and deletions of one entity are linearizable; {@code ids} and {@code count} are not, and include a deleted entity
  * until its durable events are delivered. If the class has a {@link Creates} method, only calls to such methods create an entity.
  *
  * @param <T> the entity class or one of its interfaces
@@ -121,6 +121,59 @@ public interface Entities<T> {
    */
   default Optional<T> ifExists(UUID id) {
     return ifExists(id.toString());
+  }
+
+  /**
+   * Returns fields of the last committed state of an entity. It sees every call that was acknowledged before, and no change that can still be
+   * rolled back or lost. It does not wait for a running call, runs no method of the entity, and therefore checks no role. It neither creates nor
+   * activates the entity, and delays neither its passivation nor its expiry.
+   *
+   * <pre>{@code
+   * record Summary(String id, Status status, List<Line> lines) {}
+   *
+   * Optional<Summary> summary = orders.read(42, Summary.class);
+   * }</pre>
+   *
+   * <p>This method blocks for up to {@code supervised.call.deadline}. This node decodes the state as an activation would, so the values are
+   * copies. A field that the state lacks has the value that the entity's constructor without parameters assigns.
+   *
+   * @param <V> the type of the view
+   * @param id the id
+   * @param view a record whose components are {@code String id} and {@link Keep} fields, with their names and their types or supertypes
+   * @return the view; empty if the entity does not exist, or has not committed a call yet
+   * @throws IllegalArgumentException if the record does not fit, if one of its fields is {@link Secret} or has a declared type that contains such
+   *     a field, or if the entity has no state with {@link Durability#EACH_CALL}
+   * @throws IllegalStateException if this node lacks the bean, or the record refuses the values
+   * @throws StateUnavailableException if the state is lost, or this release of the application cannot read it
+   * @throws NotExecutedException if the responsible node does not answer in time, or a node runs a release of Supervised without this method
+   * @throws SerializationException if the state is on another node, and is larger than {@code supervised.call.max-bytes}
+   */
+  default <V extends Record> Optional<V> read(String id, Class<V> view) {
+    throw new UnsupportedOperationException("read");
+  }
+
+  /**
+   * As {@link #read(String, Class)}, for an id that is a number.
+   *
+   * @param <V> the type of the view
+   * @param id the id
+   * @param view a record of the id and kept fields
+   * @return the view; empty if the entity does not exist
+   */
+  default <V extends Record> Optional<V> read(long id, Class<V> view) {
+    return read(Long.toString(id), view);
+  }
+
+  /**
+   * As {@link #read(String, Class)}, for an id that is a UUID.
+   *
+   * @param <V> the type of the view
+   * @param id the id
+   * @param view a record of the id and kept fields
+   * @return the view; empty if the entity does not exist
+   */
+  default <V extends Record> Optional<V> read(UUID id, Class<V> view) {
+    return read(id.toString(), view);
   }
 
   /**

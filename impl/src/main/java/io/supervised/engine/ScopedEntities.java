@@ -11,11 +11,15 @@ import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.SupervisorLocator;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.child.state.StateView;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.query.Query;
 import io.supervised.engine.node.query.QuerySource;
+import io.supervised.engine.segment.Registrar.Committed;
+import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.directory.BeanChildren;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import java.io.InvalidObjectException;
@@ -37,6 +41,9 @@ record ScopedEntities<T>(
     Optional<Duration> deadline)
     implements Entities<T>, Serializable {
   private static final int PAGE_SIZE = 1_000;
+
+  /** The format level from which registrars answer reads. */
+  private static final int READ_LEVEL = 5;
 
   /** The same entities, whose operations go through an equivalent supervisor. */
   ScopedEntities<T> through(Supervisor equivalent) {
@@ -61,10 +68,35 @@ record ScopedEntities<T>(
   private boolean exists(String name) {
     BlockingGuard.check("ifExists");
     Node node = node();
-    return node.operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline)
-        .findBean(name)
-        .filter(childrenOn(node)::isBean)
-        .isPresent();
+    return operationsOn(node).findBean(name).filter(childrenOn(node)::isBean).isPresent();
+  }
+
+  private ChildOperations operationsOn(Node node) {
+    return node.operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline);
+  }
+
+  @Override
+  public <V extends Record> Optional<V> read(String id, Class<V> view) {
+    StateView fields = bean()
+        .state()
+        .filter(StateRules::replicatesEachCall)
+        .orElseThrow(() -> QueryLog.LOG.noCommittedState(entity.name()))
+        .view(view);
+    if (isImpossible(id)) {
+      return Optional.empty();
+    }
+    String name = scope.full(name(id));
+    BlockingGuard.check("read");
+    Node node = node();
+    if (!node.formats().allows(READ_LEVEL)) {
+      throw QueryLog.LOG.readNeedsLevel(name, node.formats().level());
+    }
+    return operationsOn(node)
+        .readState(name)
+        .filter(found -> childrenOn(node).isBean(found.reply().detail()))
+        .map(Committed::snapshot)
+        .filter(state -> !state.isNone())
+        .map(state -> view.cast(fields.create(name, id, state, node.stateCodec())));
   }
 
   @Override
@@ -101,12 +133,15 @@ record ScopedEntities<T>(
 
   @Override
   public EntityQuery query() {
-    SupervisedBean bean = slot.beans.stream()
+    return new Query(new QuerySource(
+        bean(), scope.prefix() + entity.prefix(), () -> node().queries(), deadline));
+  }
+
+  private SupervisedBean bean() {
+    return slot.beans.stream()
         .filter(each -> each.entity().filter(entity::equals).isPresent())
         .findAny()
         .orElseThrow(() -> QueryLog.LOG.noBean(entity.name()));
-    return new Query(
-        new QuerySource(bean, scope.prefix() + entity.prefix(), () -> node().queries(), deadline));
   }
 
   private <R> R read(Function<BeanChildren, R> query) {

@@ -301,6 +301,8 @@ public abstract class Account implements Payee {
   public static class Wallet extends WithField {
     record Row(String id, int sum, List<Integer> added) {}
 
+    record View(Entries.Inherited items) {}
+
     @Keep
     @Indexed
     private int sum;

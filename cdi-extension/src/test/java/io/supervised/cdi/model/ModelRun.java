@@ -234,6 +234,7 @@ final class ModelRun {
         assertThat(wallet.isPresent())
             .isEqualTo(model.containsKey(ModelCluster.ENTITY_PREFIX + id(name)));
         wallet.ifPresent(present -> added(step, present.add(value)));
+        readEntity(node, id(name));
       }
       case DELETE_ENTITY ->
         assertThat(wallets(node).delete(id(name)))
@@ -271,6 +272,19 @@ final class ModelRun {
     assertThat(wallets(node).ids()).containsExactlyInAnyOrderElementsOf(ids);
     assertThat(wallets(node).count()).isEqualTo(ids.size());
     queryEntities(node, ids);
+    ids.forEach(id -> readEntity(node, id));
+  }
+
+  /** An entity that was only started may have no state yet. */
+  private void readEntity(Supervisor node, String id) {
+    Expected expected = model.get(ModelCluster.ENTITY_PREFIX + id);
+    Optional<List<Integer>> read =
+        wallets(node).read(id, Account.Wallet.View.class).map(view -> view.items().items);
+    if (expected == null) {
+      assertThat(read).isEmpty();
+    } else {
+      assertThat(read.orElse(List.of())).isEqualTo(expected.items());
+    }
   }
 
   private void queryEntities(Supervisor node, List<String> ids) {

@@ -6,10 +6,12 @@ import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.PlannedMove;
 import io.supervised.StartupException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Input.Rebalance;
@@ -148,6 +150,14 @@ public final class Node {
 
   public QueryRunner queries() {
     return queries;
+  }
+
+  public FormatGate formats() {
+    return parts.formats;
+  }
+
+  public Codec stateCodec() {
+    return parts.stateCodec;
   }
 
   /** Returns a reader of one entity type, with the given deadline or else the configured one. */

@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RestoreMarker;
 import java.util.List;
@@ -22,8 +23,8 @@ import java.util.concurrent.CompletionStage;
 @ByReference // arguments and results are never modified
 public interface Registrar {
 
-  /** The names of the frequent requests whose arguments and replies are so small that any thread may handle them. */
-  Set<String> BRIEF = Set.of("terminate", "find");
+  /** The names of the frequent requests whose arguments and replies are so cheap to encode that any thread may handle them. */
+  Set<String> BRIEF = Set.of("terminate", "find", "read");
 
   /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);
@@ -46,6 +47,9 @@ public interface Registrar {
    * name of its bean. The reply is a conflict, with the reason, if the child's entry cannot be read.
    */
   CompletionStage<Reply> find(String child);
+
+  /** As {@link #find}, with the last committed state of the child, once all members have that. Needs format level 5. */
+  CompletionStage<Committed> read(String child);
 
   /** Scans the entities whose names hash to this segment, and replies once all members have the states that it has read. */
   CompletionStage<SegmentMatches> select(Selection selection);
@@ -163,6 +167,24 @@ public interface Registrar {
     /** The number of the group. */
     public int asNumber() {
       return Integer.parseInt(detail);
+    }
+  }
+
+  /**
+   * The result of {@link #read}.
+   *
+   * @param version the {@code stateVersion} of the state
+   * @param state without its ledger; empty unless the child is present and has committed a call
+   */
+  @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, never compared
+  record Committed(Reply reply, int version, byte[] state) {
+
+    public static Committed of(Reply reply, Snapshot state) {
+      return new Committed(reply, state.version(), state.bytes());
+    }
+
+    public Snapshot snapshot() {
+      return new Snapshot(version, state);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -59,6 +60,14 @@ public interface SegmentStorage {
   /** As {@link Registrar#select}. */
   default CompletionStage<SegmentMatches> select(Selection selection) {
     return CompletableFuture.completedStage(SegmentMatches.UNSETTLED);
+  }
+
+  /**
+   * Reads the record that the child of an entry has committed last, without activating it. Completes once all members have that record; empty if
+   * the holder must be asked again, and exceptionally if the record is lost or unreadable.
+   */
+  default CompletionStage<Optional<Snapshot>> readCommitted(String child, ChildEntry entry) {
+    return CompletableFuture.completedStage(Optional.empty());
   }
 
   /** Whether passivated children are evicted at all. */

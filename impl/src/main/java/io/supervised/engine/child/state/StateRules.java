@@ -40,6 +40,7 @@ public final class StateRules {
   private final StateEncoder plainEncoder;
   private final Optional<MigrationMethod> migration;
   private final IndexedFields indexed;
+  private final Map<Class<?>, StateView> views = new ConcurrentHashMap<>();
   private final Set<String> reportedFields = ConcurrentHashMap.newKeySet();
 
   private StateRules(
@@ -133,6 +134,11 @@ public final class StateRules {
 
   public IndexedFields indexed() {
     return indexed;
+  }
+
+  /** Throws {@link IllegalArgumentException} if the record does not fit the kept fields. */
+  public StateView view(Class<? extends Record> view) {
+    return views.computeIfAbsent(view, first -> new StateView(this, view));
   }
 
   public StateCallbacks callbacks() {

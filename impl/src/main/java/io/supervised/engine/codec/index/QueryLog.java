@@ -19,6 +19,36 @@ public interface QueryLog extends BasicLogger {
       Logger.getMessageLogger(MethodHandles.lookup(), QueryLog.class, "io.supervised.child");
 
   @Message(
+      id = 7750,
+      value =
+          "The component '%s' of the view %s is not a kept field of the entity. Use String id, or one of %s")
+  IllegalArgumentException notKept(String component, String view, List<String> choices);
+
+  @Message(
+      id = 7751,
+      value =
+          "The component '%s' of the view %s would reveal a @Secret field. Remove it, and call a method of the entity for that value")
+  IllegalArgumentException secretComponent(String component, String view);
+
+  @Message(
+      id = 7752,
+      value =
+          "Entity type '%s' does not save a state with each call, so it has no committed state to read. Give it @Keep fields and Durability.EACH_CALL, or call a method")
+  IllegalArgumentException noCommittedState(String type);
+
+  @Message(
+      id = 7753,
+      value =
+          "Cannot read the state of '%s' on this node: %s. Complete the deployment of the release, or repair or delete the entity")
+  StateUnavailableException unreadableView(String child, String reason);
+
+  @Message(
+      id = 7754,
+      value =
+          "Cannot read '%s' without a call, because the cluster has format level %d. Upgrade all nodes, and remove supervised.cluster.format-level from their configuration")
+  NotExecutedException readNeedsLevel(String child, int level);
+
+  @Message(
       id = 7700,
       value =
           "Entity type '%s' has no indexed field '%s'. Use one of %s, or add @Indexed to the field")

@@ -10,10 +10,12 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Committed;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
@@ -24,6 +26,7 @@ import io.supervised.engine.segment.memory.MemoryGuard;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -211,18 +214,40 @@ public record ChildOperations(
    * @throws io.supervised.NotExecutedException if the holder does not answer in time
    */
   public Optional<String> findBean(String child) {
-    String description = "The lookup of child '" + child + "'";
-    Reply reply;
+    return awaitLookup(
+            child,
+            follow(registrars, describeLookup(child), child, registrar -> registrar.find(child)),
+            reply -> reply)
+        .map(Reply::detail);
+  }
+
+  /** As {@link #findBean}, with the last committed state of the child. */
+  public Optional<Committed> readState(String child) {
+    Function<Registrar, CompletionStage<Committed>> read = registrar -> registrar.read(child);
+    List<CompletableFuture<Committed>> sent = new ArrayList<>(1);
+    // In a batch, an idle local registrar answers on this thread.
+    Batch.run(() ->
+        sent.add(follow(registrars, describeLookup(child), child, read, read, Committed::reply)));
+    return awaitLookup(child, sent.get(0), Committed::reply);
+  }
+
+  private static String describeLookup(String child) {
+    return "The lookup of child '" + child + "'";
+  }
+
+  private <R> Optional<R> awaitLookup(
+      String child, CompletableFuture<R> lookup, Function<R, Reply> replyOf) {
+    R result;
     try {
-      reply = await(
-          description, follow(registrars, description, child, registrar -> registrar.find(child)));
+      result = await(describeLookup(child), lookup);
     } catch (OutcomeUnknownException unanswered) {
       throw OperationLog.LOG.lookupUnanswered(child, registrars.deadline(), unanswered);
     }
+    Reply reply = replyOf.apply(result);
     if (reply.kind() == Kind.CONFLICT) {
       throw new StateUnavailableException(reply.detail());
     }
-    return reply.kind() == Kind.PRESENT ? Optional.of(reply.detail()) : Optional.empty();
+    return reply.kind() == Kind.PRESENT ? Optional.of(result) : Optional.empty();
   }
 
   private static String describeTermination(String child) {
@@ -278,7 +303,8 @@ public record ChildOperations(
         description,
         child,
         registrar -> command.of(registrar, operation, !waitedFor),
-        registrar -> repetition.of(registrar, operation, !waitedFor));
+        registrar -> repetition.of(registrar, operation, !waitedFor),
+        same -> same);
     return waitedFor ? awaitUninterruptibly(reply) : await(description, reply, client.deadline());
   }
 
@@ -293,27 +319,29 @@ public record ChildOperations(
       String description,
       String child,
       Function<Registrar, CompletionStage<Reply>> request) {
-    return follow(client, description, child, request, request);
+    return follow(client, description, child, request, request, reply -> reply);
   }
 
-  private CompletableFuture<Reply> follow(
+  private <R> CompletableFuture<R> follow(
       RegistrarClient client,
       String description,
       String child,
-      Function<Registrar, CompletionStage<Reply>> request,
-      Function<Registrar, CompletionStage<Reply>> repetition) {
-    RegistrarCommand<Reply> command = new RegistrarCommand<>(
+      Function<Registrar, CompletionStage<R>> request,
+      Function<Registrar, CompletionStage<R>> repetition,
+      Function<R, Reply> replyOf) {
+    RegistrarCommand<R> command = new RegistrarCommand<>(
         description,
         context.names().registrarOf(child),
         request,
         repetition,
-        ChildOperations::isUnsettled);
-    return client.send(command).thenCompose(reply -> {
+        result -> isUnsettled(replyOf.apply(result)));
+    return client.send(command).thenCompose(result -> {
+      Reply reply = replyOf.apply(result);
       if (reply.kind() != Kind.ELSEWHERE) {
-        return CompletableFuture.completedFuture(reply);
+        return CompletableFuture.completedFuture(result);
       }
       context.names().placed().learn(child, reply.asHint());
-      return follow(client, description, child, request, repetition);
+      return follow(client, description, child, request, repetition, replyOf);
     });
   }
 

@@ -6,6 +6,7 @@ import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.replica.WriteRule;
@@ -238,6 +239,29 @@ final class RegistryStorage implements SegmentStorage {
               ? SegmentMatches.unreadable(String.valueOf(unreadable.getMessage()))
               : SegmentMatches.UNSETTLED;
         });
+  }
+
+  /** A child that is about to start may have a state that only some members have, so its activation must confirm that. */
+  @Override
+  public CompletionStage<Optional<Snapshot>> readCommitted(String child, ChildEntry entry) {
+    return states
+        .committedByActivation(child, entry.desired().startId())
+        .orElseGet(() -> entry.isPassivated() || entry.isGivenUp()
+            ? readInactive(child, entry)
+            : CompletableFuture.completedStage(Optional.empty()));
+  }
+
+  /** Checks the entry again after the read, because a termination or a move deletes the state. */
+  private CompletionStage<Optional<Snapshot>> readInactive(String child, ChildEntry entry) {
+    return offload(() -> current(() -> states.recordOf(child, entry))).thenCompose(record -> {
+      ChildEntry now = segment.supervisor().known(child);
+      boolean unchanged = now != null && now.decided().equals(entry.decided());
+      return states
+          .pendingWrites()
+          .allAcknowledged()
+          .thenApply(
+              safe -> safe && unchanged && mayWrite() ? Optional.of(record) : Optional.empty());
+    });
   }
 
   @Override

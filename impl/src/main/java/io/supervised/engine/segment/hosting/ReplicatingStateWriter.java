@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,13 @@ final class ReplicatingStateWriter implements StateWriter {
   private volatile @Nullable Snapshot lastRecord;
   private volatile boolean ownRecord;
   private volatile boolean opened;
+  private volatile boolean hasRow;
+
+  /** Null before the activation has read its record. */
+  private final AtomicReference<@Nullable Commit> lastCommit = new AtomicReference<>();
+
+  /** {@code outcome} is null for a restored record that this activation has not written. */
+  private record Commit(Snapshot record, @Nullable CompletionStage<WriteOutcome> outcome) {}
 
   ReplicatingStateWriter(
       SegmentStates states,
@@ -72,11 +80,29 @@ final class ReplicatingStateWriter implements StateWriter {
     }
     archived =
         current.archived() && !states.belongsInGrid(request, record) && ownRecord ? record : null;
+    noteRestored(record, null);
     return record;
   }
 
+  /** Returns the record with which the activation starts from a {@link StateRow} that it has claimed, and that is therefore durable. */
+  Snapshot openClaimed(ChildEntry claimed) {
+    hasRow = true;
+    Snapshot record = openWith(claimed);
+    noteRestored(record, WriteOutcome.REPLICATED.completed());
+    return record;
+  }
+
+  /** A child without a record of its own has nothing to confirm, and a write would create it. */
+  private void noteRestored(Snapshot record, @Nullable CompletionStage<WriteOutcome> outcome) {
+    lastCommit.compareAndSet(
+        null,
+        ownRecord
+            ? new Commit(record, outcome)
+            : new Commit(Snapshot.NONE, WriteOutcome.REPLICATED.completed()));
+  }
+
   /** Returns the record with which the activation starts from a stored entry. */
-  Snapshot openWith(ChildEntry saved) {
+  private Snapshot openWith(ChildEntry saved) {
     Snapshot record = states.recordFor(request.startId(), saved);
     ownRecord = saved.desired().startId().equals(request.startId());
     lastRecord = record;
@@ -111,16 +137,40 @@ final class ReplicatingStateWriter implements StateWriter {
       archived = null;
     }
     Version unchangedSince = restoredVersion;
-    return decisions.ask(
-        () -> {
-          if (writes.isRetired()) {
-            return WriteOutcome.ACTIVATION_ENDED.completed();
-          }
-          return stored
-              ? request.activation().keepState(request.token(), state)
-              : request.activation().writeState(request.token(), state, unchangedSince);
-        },
-        WriteOutcome.LEASE_LOST);
+    return decisions.ask(() -> commit(state, stored, unchangedSince), WriteOutcome.LEASE_LOST);
+  }
+
+  private CompletionStage<WriteOutcome> commit(
+      Snapshot state, boolean stored, @Nullable Version unchangedSince) {
+    if (writes.isRetired()) {
+      return WriteOutcome.ACTIVATION_ENDED.completed();
+    }
+    CompletionStage<WriteOutcome> outcome = stored
+        ? request.activation().keepState(request.token(), state)
+        : request.activation().writeState(request.token(), state, unchangedSince);
+    lastCommit.set(new Commit(state, outcome));
+    return outcome;
+  }
+
+  /**
+   * Completes with the last record of the activation once all members have it; empty if that is not certain. Like a read-only call, it first writes a
+   * record that is only restored, or whose write has failed. It never does so beside a row, whose open transaction that write would overtake. For
+   * the thread of the segments.
+   */
+  CompletionStage<Optional<Snapshot>> committed() {
+    Commit last = lastCommit.get();
+    if (last == null) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    Snapshot record = last.record();
+    CompletionStage<WriteOutcome> outcome = last.outcome();
+    if (outcome == null
+        || (!hasRow
+            && !outcome.toCompletableFuture().getNow(WriteOutcome.REPLICATED).isSafe())) {
+      outcome = commit(record, record.hasSameContent(archived), restoredVersion);
+    }
+    return outcome.thenApply(
+        ended -> ended == WriteOutcome.REPLICATED ? Optional.of(record) : Optional.empty());
   }
 
   @Override

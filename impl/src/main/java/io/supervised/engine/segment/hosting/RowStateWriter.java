@@ -16,7 +16,7 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, UUID startId)
   public Snapshot open() {
     Version version = reserve(Snapshot.NONE).written();
     ChildEntry claimed = row.claim(version, grid.storedState());
-    return grid.openWith(claimed);
+    return grid.openClaimed(claimed);
   }
 
   @Override

@@ -117,6 +117,27 @@ final class SegmentStates {
         : registry.forHolder().currentState(key, activation.hasState(), () -> row);
   }
 
+  /** The newest record of a child without an activation. Blocks, and throws if the record is lost. */
+  Snapshot recordOf(String child, ChildEntry entry) {
+    boolean required = entry.history().entity().hasState();
+    return pendingWrites
+        .inFlight(child)
+        .or(() -> registry
+            .forHolder()
+            .currentState(reader.key(segment, child), required)
+            .entry())
+        .map(state -> state.stateOf(entry.desired().startId()))
+        .orElse(Snapshot.NONE);
+  }
+
+  /** As {@link ReplicatingStateWriter#committed}; empty unless that start of the child has an activation here. */
+  Optional<CompletionStage<Optional<Snapshot>>> committedByActivation(String child, UUID startId) {
+    assert threads.isCurrent();
+    return Optional.ofNullable(running.get(child))
+        .filter(writer -> writer.startId().equals(startId))
+        .map(ReplicatingStateWriter::committed);
+  }
+
   /** Keeps the state row of a child that is passivated or unknown, until {@link #dropLookedUpRows}. */
   void lookedUp(String child, Optional<byte[]> row) {
     lookedUp.put(child, row);

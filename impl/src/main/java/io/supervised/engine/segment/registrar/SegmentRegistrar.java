@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.child.entity.Presence;
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -21,11 +22,13 @@ import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.entity.DeferredTermination;
 import io.supervised.engine.segment.entity.SegmentPassivation;
+import io.supervised.engine.segment.entity.StoredEntities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -170,10 +173,46 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   public CompletionStage<Reply> find(String child) {
     return segment.resolvingOr(
         child,
-        failure -> failure instanceof StateUnavailableException
-            ? new Reply(Kind.CONFLICT, String.valueOf(failure.getMessage()))
-            : Reply.of(Kind.UNSETTLED),
+        SegmentRegistrar::failedLookup,
         () -> segment.mayDecide() ? findNow(child) : Reply.unsettled());
+  }
+
+  private static Reply failedLookup(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof StateUnavailableException
+        ? new Reply(Kind.CONFLICT, String.valueOf(cause.getMessage()))
+        : Reply.of(Kind.UNSETTLED);
+  }
+
+  @Override
+  public CompletionStage<Committed> read(String child) {
+    Function<Throwable, Committed> failed =
+        failure -> Committed.of(failedLookup(failure), Snapshot.NONE);
+    return segment.resolvingOr(child, failed, () -> readNow(child).exceptionally(failed));
+  }
+
+  /** Asks for the existence and the state in one task, so that both describe the same incarnation. */
+  private CompletionStage<Committed> readNow(String child) {
+    CompletionStage<Reply> found = segment.mayDecide() ? findNow(child) : Reply.unsettled();
+    ChildEntry entry = segment.known(child);
+    if (entry == null || !(entry.shouldRun() || entry.isPassivated())) {
+      return found.thenApply(reply -> Committed.of(reply, Snapshot.NONE));
+    }
+    CompletionStage<Optional<Snapshot>> record =
+        segment.context().storage().readCommitted(child, entry);
+    return found.thenCompose(reply -> reply.kind() == Kind.PRESENT
+        ? record.thenApply(saved -> committed(reply, entry, saved))
+        : CompletableFuture.completedStage(Committed.of(reply, Snapshot.NONE)));
+  }
+
+  private static Committed committed(Reply present, ChildEntry entry, Optional<Snapshot> record) {
+    if (record.isEmpty()) {
+      return Committed.of(Reply.of(Kind.UNSETTLED), Snapshot.NONE);
+    }
+    DesiredState saved = new DesiredState.SavedState(entry.desired().startId(), record.get());
+    ChildEntry state = new ChildEntry(saved, entry.written(), entry.written(), null);
+    return Committed.of(
+        present, StoredEntities.visibleState(List.of(present.detail()), entry, state));
   }
 
   @Override
