@@ -23,6 +23,9 @@ public interface HostedChild extends ChildContext {
   /** Whether it has terminated itself, and waits for its commit or its outbox. */
   boolean isTerminating();
 
+  /** Whether this thread destroys its instance, which follows the last commit. */
+  boolean isInPreDestroy();
+
   /** Whether the node refuses work that needs the store. */
   boolean isStoreRefusing();
 

@@ -48,7 +48,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
     runInChildContext(() -> {
       boolean saved = keeper == null || saveLast(keeper);
       child.closeRecord();
-      ending.destroy();
+      child.destroy(ending);
       if (saved && !child.end().hasFailed()) {
         child.heldEvents().commitLast();
       }

@@ -67,6 +67,7 @@ public final class LiveChild implements EntityActivation, Movable {
   private volatile @Nullable StateKeeper keeper;
   private volatile @Nullable ChildLedger ledger;
   private volatile boolean lastSnapshotTaken;
+  private volatile @Nullable Thread destroying;
 
   LiveChild(ChildPlan plan, ClusterNode node, Token token, ChildHost host) {
     this.host = host;
@@ -519,6 +520,21 @@ public final class LiveChild implements EntityActivation, Movable {
 
   void stop() {
     end.requestStop();
+  }
+
+  /** Runs the {@code @PreDestroy} methods of the last instance. */
+  void destroy(Instance last) {
+    destroying = Thread.currentThread();
+    try {
+      last.destroy();
+    } finally {
+      destroying = null;
+    }
+  }
+
+  @Override
+  public boolean isInPreDestroy() {
+    return destroying == Thread.currentThread();
   }
 
   /** Detaches the instance from calls and returns it for destruction; null if there is none. */

@@ -336,7 +336,9 @@ public final class ChildLedger {
 
   /** Throws unless this activation can commit a change of its ledger. */
   void checkWritable() {
-    if (keeper.isFrozen()) {
+    if (child.isInPreDestroy()) {
+      throw LedgerLog.LOG.afterLastCommit(child.plan().name());
+    } else if (keeper.isFrozen()) {
       throw context.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
 
     } else if (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint())) {

@@ -343,6 +343,12 @@ public interface LedgerLog extends BasicLogger {
   String damagedException();
 
   @Message(
+      id = 7829,
+      value =
+          "Child '%s' cannot send a reliable message, fire a @Durable event or change a reminder in @PreDestroy, which runs after its last commit. Do that in a call or in a @BeforeLastSnapshot method")
+  IllegalStateException afterLastCommit(String child);
+
+  @Message(
       id = 7820,
       value =
           "The @Durable event %s has no observer on this node. Add a method with @Observes @Durable to a bean that is not supervised,"
