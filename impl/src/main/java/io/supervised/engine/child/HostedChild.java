@@ -46,4 +46,7 @@ public interface HostedChild extends ChildContext {
 
   /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
   void endForReload();
+
+  /** Whether this node may currently run children. */
+  boolean hasRunPermit();
 }

@@ -41,7 +41,7 @@ final class Watch implements Flow.Subscription {
     /** Called on the thread that starts the watch. */
     void onStart(Watch watch);
 
-    /** Whether it also gets a value that has the same encoding as the previous one. */
+    /** Whether it also gets the value of a changed state if that has the same encoding as the previous one. */
     boolean wantsRepetitions();
 
     void onValue(Watch watch, @Nullable Object value);
@@ -157,9 +157,10 @@ final class Watch implements Flow.Subscription {
 
   /** Returns whether the observer gets the value. One for which it has no demand is read again later. */
   private synchronized boolean accept(StateVersion read, byte[] encoded) {
+    boolean changed = !read.equals(version) || missed;
     version = read;
     missed = demand == 0;
-    if (missed || (Arrays.equals(last, encoded) && !observer.wantsRepetitions())) {
+    if (missed || (Arrays.equals(last, encoded) && !(changed && observer.wantsRepetitions()))) {
       return false;
     }
     last = encoded;

@@ -110,7 +110,8 @@ final class OutboxRelay {
 
   private void send(Attempt attempt) {
     long begun = node.clock().millis();
-    var unused = deliver(attempt.message, child::isRunning).whenComplete((nothing, failure) -> {
+    BooleanSupplier wanted = () -> child.isRunning() && child.hasRunPermit();
+    var unused = deliver(attempt.message, wanted).whenComplete((nothing, failure) -> {
       if (failure != null && !child.isRunning()) {
         return;
       }

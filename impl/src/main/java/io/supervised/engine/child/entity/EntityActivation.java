@@ -20,9 +20,6 @@ public interface EntityActivation extends HostedChild {
 
   boolean holdsResources();
 
-  /** Whether this node may currently run children. */
-  boolean hasRunPermit();
-
   /** Reports a use to the entry. Completes with the time in epoch milliseconds up to which that covers further uses; empty if the call may not run. */
   CompletionStage<OptionalLong> reportUse();
 }
