@@ -40,6 +40,7 @@ public final class DurableEvents {
   private final EventTags tags = new EventTags();
   private final List<ObserverMethod<?>> observers = new CopyOnWriteArrayList<>();
   private final Set<Type> types = ConcurrentHashMap.newKeySet();
+  private final Set<Annotation> qualifiers = ConcurrentHashMap.newKeySet();
 
   @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
   private final ThreadLocal<@Nullable EventDelivery> current = new ThreadLocal<>();
@@ -69,6 +70,7 @@ public final class DurableEvents {
     } else {
       observers.add(observer);
       types.add(observer.getObservedType());
+      qualifiers.addAll(observer.getObservedQualifiers());
     }
     return true;
   }
@@ -90,6 +92,7 @@ public final class DurableEvents {
         && generic.getRawType() == Event.class
         && point.getQualifiers().contains(Durable.Literal.INSTANCE)) {
       types.add(generic.getActualTypeArguments()[0]);
+      qualifiers.addAll(point.getQualifiers());
     }
   }
 
@@ -104,7 +107,8 @@ public final class DurableEvents {
                 (event, delivery) -> notify(delivery, () -> isolated.notify(observer, event))))
             .toList(),
         Set.copyOf(types),
-        event -> tags.ofEvent(event, event.getClass(), Set.of()));
+        event -> tags.ofEvent(event, event.getClass(), Set.of()),
+        new StoredTags(types, qualifiers, Thread.currentThread().getContextClassLoader()));
   }
 
   private void notify(EventDelivery delivery, Runnable notification) {

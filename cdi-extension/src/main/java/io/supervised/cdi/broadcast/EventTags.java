@@ -81,12 +81,17 @@ final class EventTags {
     return tags;
   }
 
-  private static String valueText(Object value) {
+  /** The members of a qualifier that select its observers. */
+  static Stream<Method> members(Class<?> qualifier) {
+    return Stream.of(qualifier.getDeclaredMethods())
+        .filter(member -> Modifier.isAbstract(member.getModifiers()))
+        .filter(member -> !member.isAnnotationPresent(Nonbinding.class))
+        .sorted(Comparator.comparing(Method::getName));
+  }
+
+  static String valueText(Object value) {
     if (value instanceof Annotation annotation) {
-      return Stream.of(annotation.annotationType().getDeclaredMethods())
-          .filter(member -> Modifier.isAbstract(member.getModifiers()))
-          .filter(member -> !member.isAnnotationPresent(Nonbinding.class))
-          .sorted(Comparator.comparing(Method::getName))
+      return members(annotation.annotationType())
           .map(member -> member.getName() + "=" + valueText(valueOf(member, annotation)))
           .collect(joining(";", "@" + annotation.annotationType().getName() + "(", ")"));
     } else if (value.getClass().isArray()) {
@@ -98,7 +103,7 @@ final class EventTags {
         value instanceof Enum<?> constant ? constant.name() : value.toString(), UTF_8);
   }
 
-  private static Object valueOf(Method member, Annotation annotation) {
+  static Object valueOf(Method member, Annotation annotation) {
     try {
       member.setAccessible(true);
       return member.invoke(annotation);

@@ -58,26 +58,43 @@ public final class MetricRoutes {
     record Member(
         String node,
         String address,
+        @Nullable String release,
         @Inline @Nullable NodeFacts facts,
         Optional<Integer> formatLevel) {}
+    record Release(String release, int nodes, long running) {}
     record Missing(String node, String address, Instant since) {}
     record Report(
         List<String> silentNodes,
         int formatLevel,
         List<Member> nodes,
+        List<Release> releases,
         List<Missing> missing,
         List<Store> stores) {}
     FormatReport levels = formats.get();
+    Map<String, String> byNode = cluster.releases();
+    Map<String, Release> releases = new LinkedHashMap<>();
+    byNode.forEach((node, release) -> releases.merge(
+        release,
+        new Release(
+            release,
+            1,
+            Optional.ofNullable(answers.get(node)).map(NodeFacts::running).orElse(0L)),
+        (one, other) -> new Release(release, one.nodes() + 1, one.running() + other.running())));
     List<Member> members = new ArrayList<>();
     cluster
         .addresses()
-        .forEach((node, address) ->
-            members.add(new Member(node, address, answers.get(node), levels.levelOf(node))));
+        .forEach((node, address) -> members.add(
+            new Member(node, address, byNode.get(node), answers.get(node), levels.levelOf(node))));
     List<Missing> absent = missing.get().stream()
         .map(node -> new Missing(node.name(), node.address(), node.since().truncatedTo(SECONDS)))
         .toList();
-    return Response.of(
-        new Report(cluster.silent(answers), levels.level(), members, absent, stores()));
+    return Response.of(new Report(
+        cluster.silent(answers),
+        levels.level(),
+        members,
+        List.copyOf(releases.values()),
+        absent,
+        stores()));
   }
 
   private record Store(

@@ -275,7 +275,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             request.child(),
             request.type(),
             request.method(),
-            () -> codec.decode(bytes.array(), bytes.offset(), bytes.length(), "argument"),
+            guard -> codec.decode(bytes.array(), bytes.offset(), bytes.length(), "argument", guard),
             request.deadline(),
             request.chain(),
             request.context(),

@@ -129,6 +129,9 @@ public interface CallLog extends BasicLogger {
           + " arguments: %s")
   NotExecutedException unreadable(String child, String node, String reason);
 
+  @Message(id = 1770, value = "The call of method %s on child '%s' did not run: %s")
+  NotExecutedException otherRelease(String method, String child, String reason);
+
   @Message(
       id = 199,
       value = "The call to child '%s' did not run: node '%s' runs another version with an"

@@ -104,6 +104,7 @@ final class CallOutcomes {
       case CYCLE -> CallLog.LOG.cycle(child, detail);
       case WRONG_TYPE -> CallLog.LOG.wrongType(child, detail);
       case UNREADABLE -> CallLog.LOG.unreadable(child, node, detail);
+      case OTHER_RELEASE -> CallLog.LOG.otherRelease(call.plan().name(), child, detail);
       case UNKNOWN_KIND, UNKNOWN -> CallLog.LOG.incompatibleVersion(child, node, detail);
       case NOT_HERE, NO_LEASE, ELSEWHERE -> new IllegalStateException(reason + " is tried again");
     });

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the key of the type through which the child is called
  * @param key the key by which the host finds the method
+ * @param name that of the method, for messages
  * @param deadline the declared deadline, or null
  * @param oneWay whether a proxy does not wait for it
  * @param returnsStage whether it returns a stage or a {@code Uni}, so that the caller does not block
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 record CallPlan(
     long type,
     long key,
+    String name,
     @Nullable Duration deadline,
     boolean oneWay,
     boolean returnsStage,
@@ -40,12 +42,13 @@ record CallPlan(
   /** The plan of a reliable message, whose receiver chooses the method. */
   static CallPlan ofMessage(long type) {
     return new CallPlan(
-        type, BeanMethods.MESSAGE, null, false, true, true, false, KeyParameters.NONE);
+        type, BeanMethods.MESSAGE, "@Receive", null, false, true, true, false, KeyParameters.NONE);
   }
 
   /** The plan of a read for a watch, which compares successive results and so needs copies. */
   CallPlan copying() {
-    return new CallPlan(type, key, deadline, oneWay, returnsStage, receives, false, keyParameter);
+    return new CallPlan(
+        type, key, name, deadline, oneWay, returnsStage, receives, false, keyParameter);
   }
 
   /**
@@ -61,6 +64,7 @@ record CallPlan(
     return new CallPlan(
         MethodTable.key(type),
         MethodTable.key(method),
+        method.getName(),
         declared
             .onMethodOrType(Deadline.class)
             .map(given -> parsed(given, type, method))

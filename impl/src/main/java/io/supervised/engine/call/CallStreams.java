@@ -139,7 +139,7 @@ final class CallStreams {
               call.child(),
               plan.type(),
               plan.key(),
-              call::arguments,
+              guard -> call.arguments(),
               call.deadline(),
               call.chain(),
               call.context(),

@@ -10,6 +10,7 @@ import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.mailbox.CallChains;
@@ -17,6 +18,9 @@ import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.CallerThread;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.child.state.Rollout;
+import io.supervised.engine.child.state.Rollout.Gap;
+import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -26,13 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes remote and local calls from their arrival through the mailbox of their child to their reply, or refuses them. Thread-safe. */
@@ -62,7 +68,7 @@ final class IncomingCalls {
    * An incoming call.
    *
    * @param caller the incarnation of the calling node
-   * @param arguments may throw {@link io.supervised.SerializationException}
+   * @param arguments decodes them with a guard for unknown fields; may throw {@link io.supervised.SerializationException}
    * @param deadline by the clock of this node
    * @param context the propagated context
    * @param callerThread null unless a local caller wants to run it
@@ -73,7 +79,7 @@ final class IncomingCalls {
       String child,
       long type,
       long method,
-      Supplier<@Nullable Object[]> arguments,
+      Function<Consumer<List<String>>, @Nullable Object[]> arguments,
       long deadline,
       List<String> chain,
       List<String> context,
@@ -147,7 +153,8 @@ final class IncomingCalls {
         bean -> methodsOf(bean).accepts(arrival.type(), arrival.method(), arrival.context());
     Optional<String> elsewhere = cluster.remoteLocation(absent);
     Optional<String> givenUp = cluster.givenUpReason(absent);
-    Optional<Class<?>> otherType = cluster.passivatedType(absent).filter(called.negate());
+    Optional<Class<?>> otherType =
+        cluster.passivatedType(absent).filter(called.negate()).filter(bean -> !call.isForeign());
     if (elsewhere.isPresent()) {
       call.refused(RefusalReason.ELSEWHERE, elsewhere.get());
     } else if (local.children().lacksReplica(absent)) {
@@ -244,6 +251,8 @@ final class IncomingCalls {
 
     // Set once, before the child has the call.
     private Class<?> bean = Object.class;
+    private @Nullable SupervisedBean receiver;
+    private boolean unknownMethod;
     private @Nullable Method method; // null for a reliable message, whose content selects it
     private @Nullable CallIdentity identity;
     private volatile boolean concurrent;
@@ -261,17 +270,33 @@ final class IncomingCalls {
 
     void enqueueAt(Callee child) {
       assert bean == Object.class : "a call is enqueued once";
+      receiver = child.bean();
       bean = child.bean().type();
       BeanMethods methods = methodsOf(bean);
       Target target = methods.find(arrival.type(), arrival.method());
       if (target == null && !methods.accepts(arrival.type(), arrival.method(), arrival.context())) {
-        refused(RefusalReason.WRONG_TYPE, bean.getName());
+        unknownMethod = true;
+        if (isForeign()) {
+          child.enqueue(
+              this); // the decision to move the child may block, and no later call must overtake it
+        } else {
+          refused(RefusalReason.WRONG_TYPE, bean.getName());
+        }
         return;
       }
       method = target == null ? null : target.method();
       identity = CallIdentity.from(arrival.context());
       concurrent = identity == null && target != null && target.concurrent();
       child.enqueue(this);
+    }
+
+    /** The node whose release has written the call; null for a message, which its sender may have stored under another one. */
+    private @Nullable UUID writer() {
+      return arrival.method() == BeanMethods.MESSAGE ? null : arrival.caller().incarnation();
+    }
+
+    boolean isForeign() {
+      return local.rolloutFor(arrival.child()).isForeign(writer());
     }
 
     @Override
@@ -295,18 +320,65 @@ final class IncomingCalls {
     @Override
     public boolean mayCreate() {
       try {
-        return mayStart(bean, arrival)
-            && (arrival.method() != BeanMethods.MESSAGE
+        // The message comes first, because a handler that only another release has may create the
+        // child.
+        return (arrival.method() != BeanMethods.MESSAGE
                 || !CreatingMethods.existIn(bean)
-                || CreatingMethods.mayCreate(bean, handlerOf(message())));
+                || CreatingMethods.mayCreate(
+                    bean, handlerOf(local.deliveries().values(bean).readMessage(payload()))))
+            && mayStart(bean, arrival);
       } catch (SerializationException | IllegalArgumentException unreadable) {
-        return true; // the delivery fails with this cause, which tells more than a missing child
+        // The delivery fails with this cause, which tells more than a missing child.
+        return CallRouter.mayCreate(arrival.context());
       }
     }
 
+    private byte[] payload() {
+      return (byte[]) requireNonNull(arrival.arguments().apply(fields -> {})[0]);
+    }
+
     private Object message() {
-      return local.deliveries().values(bean).readMessage((byte[])
-          requireNonNull(arrival.arguments().get()[0]));
+      return local
+          .deliveries()
+          .readMessage(
+              arrival.child(),
+              requireNonNull(receiver),
+              payload(),
+              local.deliveries().values(bean).receivers());
+    }
+
+    /** A release that cannot see some values of the state would also omit them from its answer. */
+    private @Nullable Object[] arguments() {
+      Rollout rollout = local.rolloutFor(arrival.child());
+      String name = requireNonNull(receiver).name();
+      if (rollout.isForeign(writer())
+          && local.children().host().orElseThrow().hasUnknownValues(arrival.child())) {
+        rollout.passOn(
+            arrival.child(), name, writer(), Gap.RETAINED_VALUES, "unknown fields in the state");
+      }
+      return rollout.read(arrival.child(), name, writer(), arrival.arguments());
+    }
+
+    private void passOnUnknownMethod() {
+      local
+          .rolloutFor(arrival.child())
+          .passOn(
+              arrival.child(),
+              requireNonNull(receiver).name(),
+              writer(),
+              Gap.UNREADABLE,
+              bean.getName() + " lacks the method or its type");
+      refused(RefusalReason.WRONG_TYPE, bean.getName());
+    }
+
+    private void refuseFor(OtherReleaseException other) {
+      if (other.isMoving()) {
+        refuse(Refusal.NOT_HERE);
+      } else if (writer() != null && !methodsOf(bean).types().contains(arrival.type())) {
+        refused(RefusalReason.WRONG_TYPE, bean.getName()); // probably the child of another bean
+      } else {
+        refused(RefusalReason.OTHER_RELEASE, String.valueOf(other.getMessage()));
+      }
     }
 
     private Method handlerOf(Object message) {
@@ -354,13 +426,19 @@ final class IncomingCalls {
       Method called = method;
       @Nullable Object[] arguments;
       try {
-        if (called == null) {
+        if (unknownMethod) {
+          passOnUnknownMethod();
+          return;
+        } else if (called == null) {
           Object message = message();
           arguments = new Object[] {message};
           called = handlerOf(message);
         } else {
-          arguments = arrival.arguments().get();
+          arguments = arguments();
         }
+      } catch (OtherReleaseException other) {
+        refuseFor(other);
+        return;
       } catch (SerializationException | IllegalArgumentException unreadable) {
         if (method == null) {
           threw(unreadable); // unlike a refusal, this counts towards parking

@@ -1,8 +1,10 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.call.location.LocalChildren;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.mailbox.CallChains;
+import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.codec.Codec;
 import java.util.function.LongSupplier;
 
@@ -25,5 +27,12 @@ record LocalCallContext(
 
   NodeDeliveries deliveries() {
     return children.host().orElseThrow().deliveries();
+  }
+
+  /** The requests between nodes, whose names no child can have, do not depend on the release of the application. */
+  Rollout rolloutFor(String called) {
+    return called.isEmpty() || Character.isISOControl(called.charAt(0))
+        ? Rollout.NONE
+        : children.host().map(ChildHost::rollout).orElse(Rollout.NONE);
   }
 }

@@ -5,9 +5,11 @@ import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.tagged.TaggedReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +130,24 @@ public final class Codec {
    */
   public @Nullable Object[] decode(byte[] bytes, int offset, int length, String label) {
     Objects.checkFromIndexSize(offset, length, bytes.length);
-    return valueCodec.read(new TaggedReader(bytes, offset, length), label, null);
+    return valueCodec.read(new TaggedReader(bytes, offset, length), label, null, false);
+  }
+
+  /**
+   * Decodes values that another release may have encoded.
+   *
+   * @param guard receives the paths of the fields that the classes of this node lack, if there are any, and throws if they are needed
+   */
+  public @Nullable Object[] decode(
+      byte[] bytes, int offset, int length, String label, Consumer<List<String>> guard) {
+    Objects.checkFromIndexSize(offset, length, bytes.length);
+    List<String> dropped = new ArrayList<>();
+    @Nullable
+    Object[] values = valueCodec.read(new TaggedReader(bytes, offset, length), label, dropped::add);
+    if (!dropped.isEmpty()) {
+      guard.accept(dropped);
+    }
+    return values;
   }
 
   /** Encodes any throwable, truncated if it would exceed the size limit. Never throws. */

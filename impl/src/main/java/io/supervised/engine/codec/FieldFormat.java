@@ -2,6 +2,7 @@ package io.supervised.engine.codec;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the objects of a call by field, for the {@link Codec}. Methods throw {@link SerializationException}. Thread-safe. */
@@ -14,6 +15,7 @@ public interface FieldFormat {
    */
   byte @Nullable [] write(List<String> names, @Nullable Object[] values, int maxBytes);
 
+  /** Passes the path of each field that the classes of this node lack to {@code dropped}. */
   @Nullable
-  Object[] read(byte[] bytes, String label) throws IOException;
+  Object[] read(byte[] bytes, String label, Consumer<String> dropped) throws IOException;
 }

@@ -24,8 +24,17 @@ public record StateSerialization(Codec codec) {
     codec = codec.serializing();
   }
 
-  /** A field of a class with the default serial form that either a stored frame or this release lacks. */
-  public record FieldChange(Class<?> type, String field, boolean removed) {}
+  /**
+   * A field that either a frame or this release lacks.
+   *
+   * @param ownForm whether the class has a serial form of its own, and so may convert its former fields itself
+   */
+  public record FieldChange(Class<?> type, String field, boolean removed, boolean ownForm) {
+
+    public String path() {
+      return type.getName() + "." + field;
+    }
+  }
 
   /** Stands for a value of a frame that needs a class which is missing or not allowed. */
   public record MissingClass(String name) {}
@@ -120,7 +129,7 @@ public record StateSerialization(Codec codec) {
   /** As {@link Codec#decode}, for a frame that another release may have written: a value can be a {@link MissingClass}. */
   public @Nullable Object[] decode(byte[] frame, String path, Consumer<FieldChange> changes) {
     return new ValueCodec(codec.context(), maxBytes(), null)
-        .read(new TaggedReader(frame, 0, frame.length), path, changes);
+        .read(new TaggedReader(frame, 0, frame.length), path, changes, true);
   }
 
   public SerializationException notAllowed(Class<?> type, String path) {

@@ -18,30 +18,39 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads stored values, whose classes may have been removed or may have gained methods since. */
+/** Reads values that another release may have written, and reports how their classes have changed. */
 class StoredValueInput extends ValueInput {
   private static final Set<String> WRITERS = Set.of("writeObject", "writeReplace", "writeExternal");
 
   private final AllowList allowed;
+
+  /** Whether a value whose class is missing becomes a {@code MissingClass}, instead of failing the stream. */
+  private final boolean skipsMissing;
+
   private final Consumer<StateSerialization.FieldChange> changes;
 
   StoredValueInput(
       InputStream in,
       CodecContext context,
       StreamFilter filter,
+      boolean skipsMissing,
       Consumer<StateSerialization.FieldChange> changes)
       throws IOException {
     super(in, context, filter);
     this.changes = changes;
+    this.skipsMissing = skipsMissing;
     this.allowed = context.allowed();
   }
 
   @Override
   @Nullable
-  Object readValue() throws IOException {
+  Object readValue() throws IOException, ClassNotFoundException {
     try {
       return readAfterPreamble();
     } catch (ClassNotFoundException missing) {
+      if (!skipsMissing) {
+        throw missing;
+      }
       return new StateSerialization.MissingClass(String.valueOf(missing.getMessage()));
     }
   }
@@ -49,6 +58,10 @@ class StoredValueInput extends ValueInput {
   /** The stream skips an object whose class is missing and continues, whereas a refusal by the filter would end it. */
   @Override
   protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
+    return skipsMissing ? allowedClass(description) : super.resolveClass(description);
+  }
+
+  private Class<?> allowedClass(ObjectStreamClass description) throws ClassNotFoundException {
     Class<?> type = super.resolveClass(description);
     if (!allowed.allows(type) && !Surrogates.isSurrogate(type)) {
       throw new ClassNotFoundException(type.getName());
@@ -61,7 +74,7 @@ class StoredValueInput extends ValueInput {
   protected ObjectStreamClass readClassDescriptor() throws IOException, ClassNotFoundException {
     ObjectStreamClass stored = super.readClassDescriptor();
     try {
-      Class<?> type = resolveClass(stored);
+      Class<?> type = allowedClass(stored);
       for (ObjectStreamField field : stored.getFields()) {
         if (!currentName(type, field.getName()).equals(field.getName())) {
           // Java serialization would leave the renamed field at its default.
@@ -70,8 +83,8 @@ class StoredValueInput extends ValueInput {
         }
       }
       ObjectStreamClass local = ObjectStreamClass.lookup(type);
-      if (local != null && !JdkTypes.isJdkClass(type) && reportsChangesOf(type)) {
-        compare(type, names(stored), names(local));
+      if (local != null && !JdkTypes.isJdkClass(type)) {
+        compare(type, names(stored), names(local), !hasDefaultForm(type));
       }
       return local != null
               && local.getSerialVersionUID() != stored.getSerialVersionUID()
@@ -98,15 +111,16 @@ class StoredValueInput extends ValueInput {
       compare(
           type,
           names,
-          Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList());
+          Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList(),
+          false);
     } else if (PlainType.covers(type)) {
-      compare(type, names, PlainType.of(type).names());
+      compare(type, names, PlainType.of(type).names(), false);
     }
     return new RecordShape(type, names.toArray(String[]::new));
   }
 
   /** A class with a custom serial form may convert its former fields itself. */
-  boolean reportsChangesOf(Class<?> type) {
+  boolean hasDefaultForm(Class<?> type) {
     return !ClassLayout.hasCustomForm(type);
   }
 
@@ -114,11 +128,11 @@ class StoredValueInput extends ValueInput {
     return Stream.of(description.getFields()).map(ObjectStreamField::getName).toList();
   }
 
-  private void compare(Class<?> type, List<String> stored, List<String> local) {
+  private void compare(Class<?> type, List<String> stored, List<String> local, boolean ownForm) {
     Stream.concat(stored.stream(), local.stream())
         .filter(field -> stored.contains(field) != local.contains(field))
         .forEach(field -> changes.accept(
-            new StateSerialization.FieldChange(type, field, stored.contains(field))));
+            new StateSerialization.FieldChange(type, field, stored.contains(field), ownForm)));
   }
 
   private static String currentName(Class<?> type, String stored) {

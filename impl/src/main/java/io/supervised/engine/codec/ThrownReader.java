@@ -175,8 +175,8 @@ final class ThrownReader {
     StoredThrownInput(
         InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
         throws IOException {
-      super(in, context, filter, change -> {
-        if (change.removed()) {
+      super(in, context, filter, true, change -> {
+        if (change.removed() && !change.ownForm()) {
           throw new IllegalStateException(change.toString());
         }
       });
@@ -185,8 +185,8 @@ final class ThrownReader {
 
     /** Every throwable inherits a custom serial form, which does not cover the fields of its subclasses. */
     @Override
-    boolean reportsChangesOf(Class<?> type) {
-      return Throwable.class.isAssignableFrom(type) || super.reportsChangesOf(type);
+    boolean hasDefaultForm(Class<?> type) {
+      return Throwable.class.isAssignableFrom(type) || super.hasDefaultForm(type);
     }
 
     @Override

@@ -156,10 +156,32 @@ final class ValueCodec {
   /**
    * Reports any invalid input as a {@link SerializationException}.
    *
-   * @param changes null unless the frame was stored, so that another release may have written it
+   * @param changes receives the differences of Java-serialized classes; null if they do not matter
+   * @param stored whether a value whose class is missing becomes a {@code MissingClass}
    */
   @Nullable
-  Object[] read(TaggedReader in, String label, @Nullable Consumer<FieldChange> changes) {
+  Object[] read(
+      TaggedReader in, String label, @Nullable Consumer<FieldChange> changes, boolean stored) {
+    return read(in, label, changes, stored, field -> {});
+  }
+
+  /** Reads a frame, and passes the path of each field that the classes of this node lack to {@code dropped}. */
+  @Nullable
+  Object[] read(TaggedReader in, String label, Consumer<String> dropped) {
+    Consumer<FieldChange> changes = change -> {
+      if (change.removed()) {
+        dropped.accept(change.path());
+      }
+    };
+    return read(in, label, changes, false, dropped);
+  }
+
+  private @Nullable Object[] read(
+      TaggedReader in,
+      String label,
+      @Nullable Consumer<FieldChange> changes,
+      boolean stored,
+      Consumer<String> dropped) {
     int size = in.remaining();
     try {
       @Nullable Object[] values = new @Nullable Object[in.size(1)];
@@ -167,7 +189,7 @@ final class ValueCodec {
       if (objects.isEmpty()) {
         in.end();
       } else if (byField != null && !in.isJavaStream()) {
-        @Nullable Object[] read = byField.read(in.rest().readAllBytes(), label);
+        @Nullable Object[] read = byField.read(in.rest().readAllBytes(), label, dropped);
         if (read.length != objects.cardinality()) {
           throw new StreamCorruptedException(
               read.length + " objects for " + objects.cardinality() + " marks");
@@ -177,7 +199,7 @@ final class ValueCodec {
           values[at] = read[next++];
         }
       } else {
-        readObjects(in, values, objects, label, changes);
+        readObjects(in, values, objects, label, changes, stored);
       }
       return values;
     } catch (SerializationException e) {
@@ -206,14 +228,15 @@ final class ValueCodec {
       @Nullable Object[] values,
       BitSet objects,
       String label,
-      @Nullable Consumer<FieldChange> changes) {
+      @Nullable Consumer<FieldChange> changes,
+      boolean stored) {
     int size = in.remaining();
     StreamFilter filter = new StreamFilter(context.allowed(), size);
     int at = objects.nextSetBit(0);
     Throwable failure = null;
     InputStream rest = in.rest();
     try (ValueInput stream = changes != null
-        ? new StoredValueInput(rest, context, filter, changes)
+        ? new StoredValueInput(rest, context, filter, stored, changes)
         : new ValueInput(rest, context, filter)) {
       for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
         at = next;

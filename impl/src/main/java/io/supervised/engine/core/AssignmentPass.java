@@ -61,7 +61,9 @@ final class AssignmentPass {
     } else if (!entry.holder().equals(wanted)
         && entry.stage() != Stage.MOVING
         && canTake(wanted)
-        && isDue(entry.holder(), wanted)) {
+        && (isDue(entry.holder(), wanted)
+            || (SegmentDestinations.isMisplaced(state, segment, entry.holder())
+                && isGridSettled()))) {
       move(segment, entry);
     }
   }

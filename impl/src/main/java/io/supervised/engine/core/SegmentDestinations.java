@@ -49,4 +49,17 @@ record SegmentDestinations(Map<Integer, NodeId> wanted, Map<Integer, NodeId> las
             && held.stream()
                 .allMatch(segment -> wanted.getOrDefault(segment, state.id()).equals(state.id())));
   }
+
+  /** As {@link io.supervised.engine.core.member.Placement#isMisplaced}. */
+  static boolean isMisplaced(State state, int segment, NodeId holder) {
+    List<Member> taking = state.members().stream()
+        .filter(member -> !state.peers().isDead(member.id())
+            && !state.isLeaving(member.id())
+            && !state.isDraining(member.id()))
+        .toList();
+    return state
+        .member(holder)
+        .filter(member -> state.placement().isMisplaced(segment, member, taking))
+        .isPresent();
+  }
 }

@@ -105,7 +105,9 @@ final class SegmentHolder {
     for (var recalled : move.segments().entrySet()) {
       Segment segment = heldSegments.segment(recalled.getKey());
       if (segment != null && segment.grant().equals(recalled.getValue())) {
-        if (segment.isOpeningOrOpen() && !urgent) {
+        if (segment.isOpeningOrOpen()
+            && !urgent
+            && !SegmentDestinations.isMisplaced(state, recalled.getKey(), state.id())) {
           waits.add(new AwaitIdle(recalled.getKey(), segment.token(), move.epoch()));
         } else {
           moving.put(recalled.getKey(), segment.toMove());

@@ -70,6 +70,7 @@ import io.supervised.engine.segment.command.CommandRouters;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.command.RolloutEnd;
 import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
@@ -487,6 +488,9 @@ public final class NodeWiring {
     host.setRollout(
         new ClusterRollout(loop::state, formats, configuration.placement(), own, internal));
 
+    RolloutEnd end =
+        new RolloutEnd(loop::state, formats, configuration.placement(), own, host, internal);
+    lifecycle.everyBlocking(RolloutEnd.INTERVAL, () -> end.check(segments::childrenInGroups));
     BeanComparison beans = new BeanComparison(configuration.cluster().name());
     StrayChildMover strays =
         new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
@@ -605,7 +609,7 @@ public final class NodeWiring {
         groups,
         fullName -> scope(fullName).supervisor(),
         spec -> placement.allows(name, spec),
-        specifications::arguments,
+        (child, spec) -> specifications.arguments(child, spec, host.rollout()),
         specifications::difference,
         configuration.supervision().backoff(),
         configuration.supervision().rememberEnded(),

@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
 import io.supervised.engine.cluster.arbiter.JdbcTieBreaker;
@@ -25,6 +26,7 @@ import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.group.ChildGroups;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
+import io.supervised.engine.segment.placement.Releases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +105,11 @@ final class ProtocolSetup {
       labels.add(HostListTracker.ELASTIC);
     }
     labels.addAll(plan.subscriptions().labels());
+    DurableObservers durable = plan.subscriptions().durable();
+    labels.add(Releases.label(
+        plan.beans(),
+        durable.types(),
+        durable.all().stream().map(DurableObservers.Observer::tags).toList()));
     if (plan.listener().watchesCluster()
         || !new ChildGroups(plan.beans()).children().isEmpty()) {
       labels.add(OBSERVER_LABEL);

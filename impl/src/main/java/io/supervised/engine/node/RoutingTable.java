@@ -108,11 +108,8 @@ record RoutingTable(
 
   @Override
   public Optional<String> remoteLocation(String child) {
-    return names
-        .placed()
-        .of(child)
-        .filter(known -> !isMine(known.segment()))
-        .map(SegmentHint::text);
+    int segment = segments.segmentOf(child); // first, because it corrects the hint
+    return names.placed().of(child).filter(known -> !isMine(segment)).map(SegmentHint::text);
   }
 
   private boolean isMine(int segment) {

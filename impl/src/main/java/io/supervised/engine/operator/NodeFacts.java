@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version of Supervised; empty if the jar's manifest is not visible
  * @param commit of its build; null from a node of release 06f1e28b
+ * @param running the number of its running children; null from a node of that release
  */
 public record NodeFacts(
     String version,
@@ -15,4 +16,5 @@ public record NodeFacts(
     long uptimeSeconds,
     long heapUsedBytes,
     long heapMaxBytes,
-    int processors) {}
+    int processors,
+    @Nullable Long running) {}

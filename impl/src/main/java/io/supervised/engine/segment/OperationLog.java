@@ -198,6 +198,34 @@ public interface OperationLog extends BasicLogger {
           "Cannot move child '%s': its state has version %d, and node '%s' has stateVersion %d. Choose a node with a newer release")
   IllegalArgumentException olderNode(String child, int stored, String node, int version);
 
+  @Message(
+      id = 2151,
+      value =
+          "Node '%s' runs release %s, which does not understand what the child has received (%s), and the child cannot move to release %s."
+              + " It may be bound to its node, be needed here by other callers, or find no node of that release. Retry after the rollout")
+  String otherRelease(String node, String own, String what, String other);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2152,
+      value =
+          "A child of bean '%s' has run a call of release %s without fields that the newer release %s has removed: %s."
+              + " If the values are needed, restore the fields. This is logged once for each bean and membership")
+  void removedField(String bean, String caller, String own, String what);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2153,
+      value =
+          "Child '%s' cannot move to release %s, so calls that need that release fail until the members change: %s")
+  void notMovedToRelease(String child, String release, String cause);
+
+  @Message(
+      id = 2154,
+      value =
+          "Node '%s' runs release %s, which does not understand what the child has received (%s). The child is moving to release %s, so no action is needed")
+  String movingToRelease(String node, String own, String what, String other);
+
   String LOW_ID = "SUPV03330";
 
   @Message(

@@ -121,6 +121,7 @@ function showNodes(status, processes) {
     ['Node', row => row.missing ? row.node : [filterLink(row.node, 'node', row.node), row.node === status.answeredBy ? make('small', {}, 'this node') : '']],
     ['Status', nodeStatus],
     ['Address', row => row.address],
+    ['Release', row => row.release],
     ['Version', row => row.missing ? '' : row.version || 'unknown'],
     ['Commit', row => row.missing ? '' : row.commit || 'unknown'],
     ['Format level', row => row.formatLevel, 'number'],
@@ -129,6 +130,8 @@ function showNodes(status, processes) {
     ['Heap', row => row.java && [bar(row.heapUsedBytes / row.heapMaxBytes), `${bytes(row.heapUsedBytes)} of ${bytes(row.heapMaxBytes)}`]],
     ...COUNTS,
   ], [...rows, ...processes.missing.map(node => ({...node, missing: true}))], 'No nodes');
+  note('releases', processes.releases.length < 2 ? '' : 'Releases, oldest first: '
+    + processes.releases.map(each => `${each.release} (nodes: ${count(each.nodes)}, running children: ${count(each.running)})`).join(', ') + '.');
   note('certificates', status.certificates.map(each => `The ${each.certificate} certificate expires on ${time(each.expires)} UTC.`).join(' '));
   [filter.elements.node, byId('target')].forEach(select => options(select, rows.map(row => row.node)));
 }

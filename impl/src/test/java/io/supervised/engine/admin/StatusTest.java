@@ -127,6 +127,9 @@ class StatusTest {
       assertThat(log.with("SUPV00001"))
           .anySatisfy(line -> assertThat(line).contains("commit-status-test", "commit " + commit));
       assertThat(command(node, "nodes")).contains("\"commit\":\"" + commit + "\"");
+      assertThat(command(node, "nodes"))
+          .containsPattern(
+              "\"release\":\"(\\p{XDigit}{8})\".*\"releases\":\\[\\{\"release\":\"\\1\",\"nodes\":1,\"running\":\\d+}]");
     } finally {
       log.close();
     }

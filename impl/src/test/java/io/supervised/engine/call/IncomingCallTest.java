@@ -49,7 +49,7 @@ class IncomingCallTest {
             "child",
             MethodTable.key(Oracle.class),
             MethodTable.key(Oracle.class.getMethod("answer")),
-            () -> new Object[0],
+            guard -> new Object[0],
             1,
             List.of(),
             List.of(),

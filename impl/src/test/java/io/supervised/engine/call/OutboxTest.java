@@ -169,7 +169,7 @@ class OutboxTest {
   }
 
   private static PendingCall call(String name) {
-    CallPlan plan = new CallPlan(1, 1, null, false, false, false, true, KeyParameters.NONE);
+    CallPlan plan = new CallPlan(1, 1, "call", null, false, false, false, true, KeyParameters.NONE);
     return new PendingCall(
         "child", plan, CODEC, new Object[] {name}, false, 0, 1_000, List.of(), List.of(), null);
   }

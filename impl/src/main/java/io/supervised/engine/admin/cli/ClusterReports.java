@@ -40,7 +40,7 @@ final class ClusterReports {
 
   @Command(
       name = "nodes",
-      description = "Show each node's address, version, commit, uptime and heap.")
+      description = "Show each node's address, release, version, commit, uptime and heap.")
   static final class Nodes extends ReportCommand {
 
     @Override

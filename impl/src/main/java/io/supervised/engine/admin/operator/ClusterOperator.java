@@ -15,7 +15,9 @@ import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.placement.Releases;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,17 @@ public final class ClusterOperator {
         .forEach(member ->
             addresses.put(member.name(), NodePorts.of(member.address()).toString()));
     return addresses;
+  }
+
+  /** The release of the application on each member, by name, oldest member first. */
+  public Map<String, String> releases() {
+    Map<String, String> releases = new LinkedHashMap<>();
+    nodes
+        .state()
+        .get()
+        .members()
+        .forEach(member -> releases.put(member.name(), Releases.of(member)));
+    return releases;
   }
 
   /** Returns the answers by node name. Nodes that are silent for a second, or too old to know the question, are missing. */

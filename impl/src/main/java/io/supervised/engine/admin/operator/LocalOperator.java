@@ -78,7 +78,8 @@ public record LocalOperator(
         Duration.between(host.startedAt(), Instant.now()).toSeconds(),
         jvm.totalMemory() - jvm.freeMemory(),
         jvm.maxMemory(),
-        jvm.availableProcessors());
+        jvm.availableProcessors(),
+        host.countRunning());
   }
 
   @Override

@@ -37,6 +37,8 @@ public enum RefusalReason {
   /** The node could not deserialize the arguments. */
   UNREADABLE(7, false),
 
+  /** Only another release may understand the call, and the child cannot move there. */
+  OTHER_RELEASE(13, false),
   /** The child and the caller wait for each other. */
   CYCLE(11, false),
 

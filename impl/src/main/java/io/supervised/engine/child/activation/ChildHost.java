@@ -235,6 +235,18 @@ public final class ChildHost {
     return names;
   }
 
+  public long countRunning() {
+    return children.values().stream().filter(LiveChild::isRunning).count();
+  }
+
+  /** Whether the state of a running child has values for which this release has no field. */
+  public boolean hasUnknownValues(String child) {
+    return find(child)
+        .flatMap(LiveChild::state)
+        .filter(state -> state.keeper().hasUnknownValues())
+        .isPresent();
+  }
+
   /** The states of the running children. */
   public Stream<StateOperations> runningStates() {
     return children.values().stream()
@@ -374,6 +386,7 @@ public final class ChildHost {
   /** Connects the children to the releases of the cluster; called before any child starts. */
   public void setRollout(Rollout releases) {
     rollout = releases;
+    deliveries.setRollout(releases);
   }
 
   public Rollout rollout() {

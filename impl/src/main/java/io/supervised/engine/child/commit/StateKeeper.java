@@ -136,6 +136,12 @@ public final class StateKeeper {
     subject = created;
   }
 
+  /** As {@link InstanceState#hasUnknownValues}. */
+  public boolean hasUnknownValues() {
+    InstanceState state = retained;
+    return state != null && state.hasUnknownValues();
+  }
+
   private InstanceState instanceState() {
     InstanceState state = retained;
     return state == null ? new InstanceState(rules) : state;

@@ -237,11 +237,7 @@ public final class ChildLedger {
 
   public void fire(Object event, Set<String> tags) {
     change(() -> {
-      DurableObservers observers = node.observers();
-      Set<String> implied = observers.tagsOfClass().apply(event);
-      List<String> further =
-          tags.stream().filter(tag -> !implied.contains(tag)).sorted().toList();
-      var unused = observers.of(event, further);
+      List<String> further = node.observers().tagsToStore(event, tags);
       UnaryOperator<Ledger> enqueue = outgoing(new Route.ToObservers(further), event);
       return ledger -> {
         context.checkAcceptsEvents();

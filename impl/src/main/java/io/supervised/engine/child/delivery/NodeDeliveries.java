@@ -15,6 +15,7 @@ import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -84,6 +85,7 @@ public final class NodeDeliveries {
   private final LossReport delayed;
   private final ObserverTurns observerTurns = new ObserverTurns();
   private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
+  private volatile Rollout rollout = Rollout.NONE;
   private volatile @Nullable Transport transport;
   private volatile @Nullable Directory directory;
   private volatile DurableObservers observers = DurableObservers.NONE;
@@ -148,6 +150,29 @@ public final class NodeDeliveries {
       LedgerLog.LOG.debugf(unavailable, "receipts of '%s' not read", message.receiver());
       return false;
     }
+  }
+
+  /** Called before any child starts. */
+  public void setRollout(Rollout releases) {
+    rollout = releases;
+  }
+
+  /** Reads a message or reminder for one of some methods of a child; throws as {@link Rollout#read}. */
+  public Object readMessage(String child, SupervisedBean bean, byte[] stored, Receivers handlers) {
+    return rollout.read(
+        child,
+        bean.name(),
+        null,
+        guard -> values(bean.type()).readMessage(stored, handlers, guard));
+  }
+
+  /** Reads a durable event whose observers this node can determine; throws as {@link Rollout#read}. */
+  Object readEvent(HostedChild child, byte[] stored, List<String> tags) {
+    return rollout.read(child.plan().name(), child.bean().name(), null, guard -> {
+      Object event = values(child.bean().type()).readEvent(stored, guard);
+      var unused = observers.of(event, tags);
+      return event;
+    });
   }
 
   public Receivers undeliverableMethods(Class<?> bean) {

@@ -140,7 +140,7 @@ final class OutboxRelay {
     String name = child.plan().name();
     EventDelivery delivery = new EventDelivery(
         id.stream() + "-" + id.sequence(), name, Instant.ofEpochMilli(stored.time()));
-    Object event = ledger.values().readEvent(stored.payload());
+    Object event = node.readEvent(child, stored.payload(), route.tags());
     Future<?> report = threads.schedule(() -> node.delayed().add(name, 1), SLOW_OBSERVER_MILLIS);
     try {
       node.observers()

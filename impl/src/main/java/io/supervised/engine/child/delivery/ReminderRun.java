@@ -12,6 +12,7 @@ import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.codec.OtherReleaseException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -80,7 +81,7 @@ record ReminderRun(
     Receivers methods = entry.isUndeliverable()
         ? node.undeliverableMethods(child.bean().type())
         : values.receivers();
-    Object message = values.readMessage(entry.payload(), methods);
+    Object message = node.readMessage(child.plan().name(), child.bean(), entry.payload(), methods);
     context.awaitOutput();
     Instance instance = context.instrument(new Consuming(child, context, ledger, entry));
     if (!entry.isUndeliverable()) {
@@ -101,7 +102,9 @@ record ReminderRun(
   }
 
   private void ended(PendingMessage entry, @Nullable Throwable failure) {
-    if (failure == null || node.isUnconfirmed(failure)) {
+    if (failure == null
+        || node.isUnconfirmed(failure)
+        || (failure instanceof OtherReleaseException other && other.isMoving())) {
       done.accept(failure == null);
       return;
     }

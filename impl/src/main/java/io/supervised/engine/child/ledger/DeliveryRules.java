@@ -13,6 +13,7 @@ import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -90,6 +91,7 @@ public record DeliveryRules(
                 StoreUnavailableException.class,
                 StateUnavailableException.class,
                 OverloadedException.class,
+                OtherReleaseException.class,
                 OutboxFullException.class)
             .anyMatch(type -> type.isInstance(failure));
   }

@@ -343,6 +343,13 @@ public interface LedgerLog extends BasicLogger {
   String damagedException();
 
   @Message(
+      id = 4405,
+      value =
+          "The @Durable event %s was fired as %s, which this release lacks, so an observer could miss it."
+              + " Add @FormerNames to a renamed class or constant, or retain the former one until its events are delivered")
+  IllegalStateException unknownTag(String type, String tag);
+
+  @Message(
       id = 7820,
       value =
           "The @Durable event %s has no observer on this node. Add a method with @Observes @Durable to a bean that is not supervised,"

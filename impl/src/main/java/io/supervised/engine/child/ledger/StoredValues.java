@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +150,7 @@ public final class StoredValues {
   }
 
   public Object readResult(Method method, byte[] stored) {
-    return read(stored, resultType(method), "result");
+    return read(stored, resultType(method), "result", fields -> {});
   }
 
   /** Reads a result as the return type that it fits best, because a receipt does not name its method. */
@@ -161,7 +162,7 @@ public final class StoredValues {
             type -> differenceCount(stored, type).map(count -> Map.entry(type, count)).stream())
         .min(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
-    Object value = read(stored, fitting.orElse(DeclaredType.ANY), "result");
+    Object value = read(stored, fitting.orElse(DeclaredType.ANY), "result", fields -> {});
     if (fitting.isEmpty()) {
       String type = value.getClass().getName();
       throw new SerializationException(LedgerLog.LOG.noMethod(type), type, "result");
@@ -187,7 +188,12 @@ public final class StoredValues {
   }
 
   public Object readEvent(byte[] stored) {
-    return read(stored, DeclaredType.ANY, "event");
+    return readEvent(stored, fields -> {});
+  }
+
+  /** The guard is as in {@link Codec#decode(byte[], int, int, String, Consumer)}. */
+  public Object readEvent(byte[] stored, Consumer<List<String>> guard) {
+    return read(stored, DeclaredType.ANY, "event", guard);
   }
 
   /** Reads a message for a {@code @Receive} method of the bean. */
@@ -202,13 +208,18 @@ public final class StoredValues {
    * @throws IllegalArgumentException if no method accepts it
    */
   public Object readMessage(byte[] stored, Receivers handlers) {
-    Object message = read(stored, DeclaredType.ANY, "message");
-    Method handler = handlers.find(message);
-    DeclaredType declared = bean.typeIn(handler, handler.getGenericParameterTypes()[0]);
-    return declared.arguments().isEmpty() ? message : read(stored, declared, "message");
+    return readMessage(stored, handlers, fields -> {});
   }
 
-  private Object read(byte[] stored, DeclaredType type, String what) {
+  /** The guard is as in {@link Codec#decode(byte[], int, int, String, Consumer)}. */
+  public Object readMessage(byte[] stored, Receivers handlers, Consumer<List<String>> guard) {
+    Object message = read(stored, DeclaredType.ANY, "message", guard);
+    Method handler = handlers.find(message);
+    DeclaredType declared = bean.typeIn(handler, handler.getGenericParameterTypes()[0]);
+    return declared.arguments().isEmpty() ? message : read(stored, declared, "message", guard);
+  }
+
+  private Object read(byte[] stored, DeclaredType type, String what, Consumer<List<String>> guard) {
     try {
       StateDocument document = StateDocument.read(stored);
       TreeNode object = objectIn(document.root());
@@ -220,7 +231,7 @@ public final class StoredValues {
         // The binder has given the node the name of the class that it chose.
         checkClass(written, object.shape().type(), document.sections().containsKey(UNIQUE), what);
       }
-      checkFields(binder, value.getClass().getName(), what);
+      checkFields(binder, value.getClass().getName(), what, guard);
       binder.logGuessedClasses();
       binder.guessedClasses().forEach(differences::guessedClass);
       return value;
@@ -248,13 +259,17 @@ public final class StoredValues {
   /**
    * A field may be added or removed. Both at once cannot be distinguished from a rename, which would put a default in place of the value.
    */
-  private void checkFields(TreeBinder binder, String type, String what) {
+  private void checkFields(
+      TreeBinder binder, String type, String what, Consumer<List<String>> guard) {
     Collection<String> unknown = binder.unknownFields().values();
     if (!unknown.isEmpty() && !binder.missingFields().isEmpty()) {
       throw new SerializationException(
           LedgerLog.LOG.renamedField(what, type, unknown, binder.missingFields().values()),
           type,
           what);
+    }
+    if (!binder.droppedFields().isEmpty()) {
+      guard.accept(binder.droppedFields());
     }
     unknown.forEach(
         path -> differences.unknownField(type + " " + path.replaceAll("\\[\\d+]", "[]")));

@@ -50,6 +50,11 @@ public final class InstanceState {
         && root.equals(rules.schema().root());
   }
 
+  /** Whether the state has values for which this release has no field. */
+  public boolean hasUnknownValues() {
+    return encoder().hasUnknownValues();
+  }
+
   private StateEncoder encoder() {
     return Objects.requireNonNullElse(restoredEncoder, rules.plainEncoder());
   }

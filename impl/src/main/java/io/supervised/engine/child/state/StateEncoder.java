@@ -35,6 +35,10 @@ final class StateEncoder {
     return unknown != null || hasSections();
   }
 
+  boolean hasUnknownValues() {
+    return unknown != null;
+  }
+
   boolean hasSections() {
     return !sections.isEmpty();
   }

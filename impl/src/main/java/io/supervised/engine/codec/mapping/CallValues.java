@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the arguments and results of calls by field, with the same rules as a state. Thread-safe. */
@@ -58,7 +59,8 @@ public final class CallValues implements FieldFormat {
   }
 
   @Override
-  public @Nullable Object[] read(byte[] bytes, String what) throws IOException {
+  public @Nullable Object[] read(byte[] bytes, String what, Consumer<String> dropped)
+      throws IOException {
     if (plans.size() > MAX_PLANS) {
       plans.clear();
     }
@@ -73,6 +75,7 @@ public final class CallValues implements FieldFormat {
             "it has the fields " + binder.unknownFields().values() + ", but this node needs "
                 + binder.missingFields().values());
       }
+      binder.droppedFields().forEach(dropped);
       return values;
     } catch (MismatchException mismatch) {
       Throwable cause =

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameBinder {
 
+  /** The fields in the frames so far that this release lacks. */
+  final List<String> dropped = new ArrayList<>();
+
   private final BeanSchema schema;
   private final StateSerialization serialization;
   private final boolean edited;
@@ -65,12 +68,16 @@ final class FrameBinder {
     Object[] values =
         serialization.decode((byte[]) ValueType.read(frame), path.toString(), changes::add);
     for (StateSerialization.FieldChange change : changes) {
+      if (change.removed()) {
+        dropped.add(change.path());
+      }
       if (schema.isStored()
           && !edited
+          && !change.ownForm()
           && (change.removed() || (frame.isShared() && !change.type().isRecord()))) {
         throw new MismatchException("'" + path + "' is stored with Java serialization, which would "
             + (change.removed() ? "drop the value of " : "not initialize the new field ")
-            + change.type().getName() + "." + change.field());
+            + change.path());
       }
     }
     return values;

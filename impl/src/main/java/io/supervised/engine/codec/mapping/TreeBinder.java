@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +107,14 @@ public final class TreeBinder {
   /** For the name of each stored field that this release lacks, the first path at which it occurs. */
   public Map<String, String> unknownFields() {
     return objects.unknown;
+  }
+
+  /** The {@link #unknownFields}, and those inside Java-serialized values. */
+  public List<String> droppedFields() {
+    return objects.unknown.isEmpty() && frames.dropped.isEmpty()
+        ? List.of()
+        : Stream.concat(objects.unknown.values().stream(), frames.dropped.stream())
+            .toList();
   }
 
   /** For the name of each field of this release that has no stored value, the first path at which it occurs. */

@@ -17,4 +17,9 @@ public interface Placement {
   default Map<Integer, NodeId> among(List<Member> eligible, List<Member> spared) {
     return among(eligible);
   }
+
+  /** Whether calls wait until a segment has left its holder for one of the eligible nodes, so that no limit may delay that move. */
+  default boolean isMisplaced(int segment, Member holder, List<Member> eligible) {
+    return false;
+  }
 }

@@ -2,6 +2,7 @@ package io.supervised.engine.segment.command;
 
 import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
@@ -11,18 +12,20 @@ import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a child: finds the segment for the constraint, checks that a node holds it, has the child's holder hand it off,
  * and waits for the end of the move. The holders of the two segments complete the move even if this node fails.
  *
  * @param description describes the operation in messages
+ * @param target null for the segment of the name's hash
  */
 record ChildMove(
     ChildOperations operations,
     String description,
     String child,
-    Constraint target,
+    @Nullable Constraint target,
     UUID operation) {
 
   /**
@@ -42,15 +45,21 @@ record ChildMove(
 
   /** Completes once all members know that the child will move. */
   CompletableFuture<Reply> decide(RegistrarClient client) {
-    return operations
-        .placedStart()
-        .segment(description, child, target)
+    return decide(client, target == null ? StoredSpec.ANYWHERE : ConstraintText.of(target));
+  }
+
+  /** The same for a child whose stored constraint says more than that of its placement group. */
+  CompletableFuture<Reply> decide(RegistrarClient client, String constraint) {
+    CompletableFuture<Integer> destination = target == null
+        ? CompletableFuture.completedFuture(operations.context().names().homeOf(child))
+        : operations.placedStart().segment(description, child, target);
+    return destination
         .thenCompose(segment -> isReady(client, segment)
             .thenCompose(ready -> operations.follow(
                 client,
                 description,
                 child,
-                registrar -> registrar.move(child, operation, segment, ConstraintText.of(target)))))
+                registrar -> registrar.move(child, operation, segment, constraint))))
         .thenApply(this::accepted);
   }
 

@@ -1,41 +1,71 @@
 package io.supervised.engine.segment.command;
 
+import io.supervised.Constraint;
+import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.Rollout;
+import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.segment.placement.ReleaseVisit;
+import io.supervised.engine.segment.placement.Releases;
 import io.supervised.engine.segment.placement.StateLabel;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the members' releases from their labels. A version tells in advance that a node cannot read a state; a new enum constant does
- * not. So a node that fails to read a state offers the child to each other release, once for each membership. Thread-safe.
+ * Passes a child to a node of another release if this node cannot read its state, or does not understand what it receives. The members'
+ * labels tell only that releases differ, so the attempt decides. See design note 38. Thread-safe.
  */
 public final class ClusterRollout implements Rollout {
+
   private final Supplier<State> state;
   private final FormatGate formats;
   private final PlacementOptions placement;
   private final ReleaseMoves moves;
   private final Executor executor;
   private final Set<String> moving = ConcurrentHashMap.newKeySet();
-  private final Set<Offer> offers = ConcurrentHashMap.newKeySet();
-  private List<Member> members = List.of();
+  private volatile Membership membership = new Membership(List.of());
 
-  private record Offer(String child, StateLabel release) {}
+  private record Offer(String child, String release) {}
+
+  /** What this node has learned since the members last changed. */
+  private static final class Membership {
+    final List<Member> members;
+    final List<String> newestFirst;
+    final Map<UUID, String> releases;
+    final Set<Offer> offers = ConcurrentHashMap.newKeySet();
+    final Set<String> boundChildren = ConcurrentHashMap.newKeySet();
+    final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
+
+    Membership(List<Member> members) {
+      this.members = members;
+      this.newestFirst = Releases.newestFirst(members);
+      this.releases = members.stream()
+          .collect(Collectors.toMap(member -> member.id().incarnation(), Releases::of));
+    }
+  }
 
   public ClusterRollout(
       Supplier<State> state,
@@ -67,70 +97,268 @@ public final class ClusterRollout implements Rollout {
 
   @Override
   public boolean hasOlderMember(String bean, int version) {
+    State now = state.get();
     return version > 0
-        && releases(state.get(), bean).anyMatch(release -> release.version() < version);
+        && now.members().stream()
+            .filter(member -> placement.isEligible(member) && !now.isLeaving(member.id()))
+            .flatMap(member -> StateLabel.of(member, bean).stream())
+            .anyMatch(release -> release.version() < version);
   }
 
-  private Stream<StateLabel> releases(State now, String bean) {
-    return now.members().stream()
-        .filter(member -> placement.isEligible(member) && !now.isLeaving(member.id()))
-        .flatMap(member -> StateLabel.of(member, bean).stream());
+  @SuppressWarnings(
+      "ReferenceEquality") // each remote call asks, and the list changes only with the epoch
+  private Membership membership(State now) {
+    Membership known = membership;
+    if (known.members != now.members()) {
+      known = new Membership(now.members());
+      membership = known;
+    }
+    return known;
+  }
+
+  @Override
+  public boolean isForeign(@Nullable UUID caller) {
+    State now = state.get();
+    Membership known = membership(now);
+    if (known.newestFirst.size() < 2 || caller == null) {
+      return known.newestFirst.size() > 1;
+    }
+    String release = known.releases.get(caller);
+    return release != null && !release.equals(known.releases.get(now.id().incarnation()));
   }
 
   @Override
   public boolean relocate(String child, String bean, int version) {
-    State now = state.get();
-    Optional<StateLabel> own = StateLabel.of(now.self(), bean);
-    List<StateLabel> others = releases(now, bean)
-        .filter(release -> release.version() >= version && !own.equals(Optional.of(release)))
+    return moving.contains(child) || new Choice(child, bean).relocate(version);
+  }
+
+  @Override
+  public void passOn(String child, String bean, @Nullable UUID caller, Gap gap, String what) {
+    if (caller == null) {
+      new Choice(child, bean).passDelivery(gap, what);
+    } else {
+      new Choice(child, bean).passCall(new NodeId(caller), gap, what);
+    }
+  }
+
+  /** One decision about a child, based on one state of the cluster. */
+  private final class Choice {
+
+    private final String child;
+    private final String bean;
+    private final State now = state.get();
+    private final Membership known = membership(now);
+    private final String own = Releases.of(now.self());
+
+    /** The members that take children, as the leader sees them when it ranks their releases. */
+    private final List<Member> taking = now.members().stream()
+        .filter(member -> placement.isEligible(member)
+            && !now.isLeaving(member.id())
+            && !now.isDraining(member.id()))
         .toList();
-    Optional<String> constraint = others.isEmpty() ? Optional.empty() : movableConstraint(child);
-    if (constraint.isEmpty()) {
-      return false;
-    } else if (moving.contains(child)
-        || others.stream()
-            .anyMatch(
-                release -> ConstraintText.of(release.constraint()).equals(constraint.get()))) {
-      return true; // the child or its segment is already moving
-    }
-    // Only a child that another release has sent here can be going round in circles.
-    boolean sentHere =
-        own.map(release -> ConstraintText.of(release.constraint())).equals(constraint);
-    Optional<Offer> offer = nextOffer(
-        now.members(), others.stream().map(release -> new Offer(child, release)), sentHere);
-    offer.ifPresent(this::move);
-    return offer.isPresent();
-  }
 
-  private Optional<String> movableConstraint(String child) {
-    try {
-      return moves.movableConstraint(child);
-    } catch (RuntimeException unavailable) {
-      OperationLog.CHILD_LOG.debugf(unavailable, "Cannot read the entry of child '%s'", child);
-      return Optional.empty();
-    }
-  }
+    private final List<String> ranks = Releases.newestFirst(taking);
 
-  private synchronized Optional<Offer> nextOffer(
-      List<Member> current, Stream<Offer> candidates, boolean onlyNew) {
-    if (!members.equals(current)) {
-      members = current;
-      offers.clear();
+    Choice(String child, String bean) {
+      this.child = child;
+      this.bean = bean;
     }
-    return candidates.filter(offer -> offers.add(offer) || !onlyNew).findFirst();
-  }
 
-  private void move(Offer offer) {
-    moving.add(offer.child());
-    var unused = CompletableFuture.completedFuture(offer.release())
-        .thenComposeAsync(release -> moves.move(offer.child(), release), executor)
-        .whenComplete((reply, failure) -> {
-          if (failure != null) {
-            offers.remove(offer);
-            OperationLog.CHILD_LOG.debugf(
-                failure, "Child '%s' is moved after its next failed start", offer.child());
-          }
-          moving.remove(offer.child());
-        });
+    /** Those that have the bean in another release, newest release first. */
+    private Stream<Member> others(List<Member> members) {
+      return members.stream()
+          .filter(member -> !Releases.of(member).equals(own) && !BeanLabels.lacks(member, bean))
+          .sorted(Comparator.comparing(member -> known.newestFirst.indexOf(Releases.of(member))));
+    }
+
+    private boolean isNewer(String release) {
+      return known.newestFirst.indexOf(release) < known.newestFirst.indexOf(own);
+    }
+
+    private int stateVersion(Member member) {
+      return StateLabel.of(member, bean).map(StateLabel::version).orElse(0);
+    }
+
+    private boolean hasOtherClasses(Member member) {
+      return !StateLabel.of(member, bean).equals(StateLabel.of(now.self(), bean));
+    }
+
+    /** Offers a child with an unreadable state to each other release, once for each membership. */
+    boolean relocate(int version) {
+      Optional<String> stored = movableConstraint();
+      if (stored.isEmpty()) {
+        return false;
+      }
+      String constraint = stored.get();
+      List<Member> readers = others(taking)
+          .filter(member -> hasOtherClasses(member)
+              && StateLabel.of(member, bean)
+                  .filter(its -> its.version() >= version)
+                  .isPresent())
+          .toList();
+      if (readers.stream().anyMatch(member -> leadsTo(constraint, member))
+          || (ReleaseVisit.parse(constraint).isPresent()
+              && others(taking).anyMatch(member -> leadsTo(constraint, member)))) {
+        return true; // the child or its segment is already moving
+      }
+      // Only a child that another release has sent here can be going round in circles.
+      boolean sentHere = leadsTo(constraint, now.self());
+      Optional<Member> target = readers.stream()
+          .filter(member -> known.offers.add(new Offer(child, Releases.of(member))) || !sentHere)
+          .findFirst();
+      target.ifPresent(member -> move(member, constraint));
+      return target.isPresent();
+    }
+
+    void passCall(NodeId caller, Gap gap, String what) {
+      Member from = now.member(caller).orElse(null);
+      String release = from == null ? Releases.UNKNOWN : Releases.of(from);
+      boolean foreign = from != null && !release.equals(own);
+      if (gap == Gap.RETAINED_VALUES && !(from != null && foreign && hasOtherClasses(from))) {
+        return;
+      }
+      if (foreign) {
+        // A caller that runs no children may have other beans than the nodes that serve it.
+        moveToAny(
+            others(taking)
+                .filter(member -> Releases.of(member).equals(release)
+                    || (isNewer(release) && isNewer(Releases.of(member))))
+                .sorted(Comparator.comparing(member -> !Releases.of(member).equals(release))),
+            what);
+      }
+      // Equal fingerprints leave out the classes that only a pattern allows.
+      boolean mayNeedField = from == null
+          || (foreign
+              ? isNewer(release)
+              : known.members.indexOf(from) > known.members.indexOf(now.self()));
+      if (gap == Gap.UNREADABLE ? foreign : gap == Gap.UNKNOWN_FIELDS && mayNeedField) {
+        throw refusal(release, what, false);
+      } else if (gap == Gap.UNKNOWN_FIELDS && known.warnedBeans.add(bean)) {
+        OperationLog.LOG.removedField(bean, release, own, what);
+      }
+    }
+
+    /** A stored value does not name its writer, so any other release may be the one. */
+    void passDelivery(Gap gap, String what) {
+      moveToAny(others(taking), what);
+      Optional<String> awaited = others(known.members)
+          .map(Releases::of)
+          .filter(release -> gap == Gap.UNREADABLE || isNewer(release))
+          .findFirst();
+      if (awaited.isPresent()) {
+        throw refusal(awaited.get(), what, false);
+      }
+    }
+
+    /** Throws if the child moves to the release of one of these members, or is on its way there. */
+    private void moveToAny(Stream<Member> members, String what) {
+      List<Member> targets = members
+          .filter(member -> stateVersion(member) >= stateVersion(now.self()))
+          .toList();
+      if (targets.isEmpty() || !allows(ReleaseVisit.LEVEL) || known.boundChildren.contains(child)) {
+        return;
+      }
+      String first = Releases.of(targets.get(0));
+      if (moving.contains(child)) {
+        throw refusal(first, what, true);
+      }
+      String constraint =
+          lookUp(() -> moves.movableConstraint(child), first, what).orElse(null);
+      if (constraint != null && targets.stream().anyMatch(to -> leadsTo(constraint, to))) {
+        throw refusal(first, what, true);
+      }
+      Optional<Member> target = targets.stream()
+          .filter(to -> constraint != null && mayVisit(Releases.of(to), visited(constraint)))
+          .findFirst();
+      if (constraint == null
+          || (target.isPresent() && lookUp(() -> moves.hasNeighbours(child), first, what))) {
+        known.boundChildren.add(child);
+      } else if (target.isPresent()) {
+        move(target.get(), constraint);
+        throw refusal(Releases.of(target.get()), what, true);
+      }
+    }
+
+    /** Once it was sent to this release, a child moves only to a newer one that has not had it. */
+    private boolean mayVisit(String release, Set<String> visited) {
+      return !visited.contains(own) || (isNewer(release) && !visited.contains(release));
+    }
+
+    /** While the registry is unavailable, the work waits as it does for a move. */
+    private <T> T lookUp(Supplier<T> read, String release, String what) {
+      try {
+        return read.get();
+      } catch (RuntimeException unavailable) {
+        OperationLog.CHILD_LOG.debugf(unavailable, "Cannot read the entry of child '%s'", child);
+        throw refusal(release, what, true);
+      }
+    }
+
+    private OtherReleaseException refusal(String release, String what, boolean follows) {
+      String node = now.self().name();
+      return new OtherReleaseException(
+          follows
+              ? OperationLog.LOG.movingToRelease(node, own, what, release)
+              : OperationLog.LOG.otherRelease(node, own, what, release),
+          follows);
+    }
+
+    private Optional<String> movableConstraint() {
+      try {
+        return moves.movableConstraint(child);
+      } catch (RuntimeException unavailable) {
+        OperationLog.CHILD_LOG.debugf(unavailable, "Cannot read the entry of child '%s'", child);
+        return Optional.empty();
+      }
+    }
+
+    private Set<String> visited(String constraint) {
+      Set<String> visited = new HashSet<>(known.newestFirst);
+      visited.retainAll(
+          ReleaseVisit.parse(constraint).map(ReleaseVisit::visited).orElse(Set.of()));
+      return visited;
+    }
+
+    /** Whether a stored constraint prefers the release of a member. */
+    private boolean leadsTo(String constraint, Member member) {
+      return ReleaseVisit.parse(constraint)
+          .map(visit -> visit.rank() == ranks.indexOf(Releases.of(member)))
+          .orElseGet(() -> StateLabel.of(member, bean)
+              .filter(label -> ConstraintText.of(label.constraint()).equals(constraint))
+              .isPresent());
+    }
+
+    /** Below the level of visits, only a child with a state moves, by the label of that state. */
+    private void move(Member target, String constraint) {
+      String release = Releases.of(target);
+      Set<String> visited = visited(constraint);
+      visited.add(release);
+      ReleaseVisit visit =
+          new ReleaseVisit(ranks.indexOf(release), visited, ReleaseVisit.formerOf(constraint));
+      boolean visits = allows(ReleaseVisit.LEVEL);
+      Constraint group =
+          visits ? visit.group() : StateLabel.of(target, bean).orElseThrow().constraint();
+      String text = visits ? visit.text() : ConstraintText.of(group);
+      if (moving.add(child)) {
+        var unused = CompletableFuture.completedFuture(child)
+            .thenComposeAsync(name -> moves.move(name, group, text), executor)
+            .whenComplete((reply, failure) -> {
+              if (failure != null) {
+                moveFailed(release, ChildOperations.reason(failure));
+              }
+              moving.remove(child);
+            });
+      }
+    }
+
+    /** Callers must not wait for a move that was refused. */
+    private void moveFailed(String release, RuntimeException cause) {
+      known.offers.remove(new Offer(child, release));
+      if (cause instanceof NotExecutedException || cause instanceof OutcomeUnknownException) {
+        OperationLog.CHILD_LOG.debugf(cause, "Child '%s' is moved at the next attempt", child);
+      } else if (known.boundChildren.add(child)) {
+        OperationLog.LOG.notMovedToRelease(child, release, String.valueOf(cause.getMessage()));
+      }
+    }
   }
 }

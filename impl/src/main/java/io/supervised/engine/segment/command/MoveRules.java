@@ -11,6 +11,7 @@ import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.segment.placement.ReleaseVisit;
 import io.supervised.engine.segment.placement.StateLabel;
 import java.util.List;
 import java.util.function.Supplier;
@@ -54,7 +55,7 @@ public record MoveRules(
   static boolean mayMove(String constraint) {
     return constraint.equals(StoredSpec.ANYWHERE)
         || ConstraintText.read(constraint)
-            .filter(where -> where instanceof OnNode || BeanLabels.beanIn(where).isPresent())
+            .filter(where -> where instanceof OnNode || ReleaseVisit.isTemporary(where))
             .isPresent();
   }
 
@@ -112,7 +113,7 @@ public record MoveRules(
     return directory
         .specOf(child)
         .flatMap(spec -> ConstraintText.read(spec.constraint()))
-        .flatMap(BeanLabels::beanIn)
+        .filter(ReleaseVisit::isTemporary)
         .isPresent();
   }
 

@@ -1,15 +1,19 @@
 package io.supervised.engine.segment.command;
 
+import io.supervised.Constraint;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.segment.placement.StateLabel;
+import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.ReleaseVisit;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** Moves children to the nodes of another release. */
-public record ReleaseMoves(ChildOperations operations) {
-  /** The stored constraint of a child; empty if the child is bound to its place. May block. */
-  public Optional<String> movableConstraint(String child) {
+/** Moves children to the nodes of another release, and back. Methods may block, and their futures complete when all members know of the move. */
+record ReleaseMoves(ChildOperations operations) {
+
+  /** The stored constraint of a child; empty if that binds the child to its place. */
+  Optional<String> movableConstraint(String child) {
     return Optional.of(operations
             .context()
             .directory()
@@ -20,10 +24,21 @@ public record ReleaseMoves(ChildOperations operations) {
             operations.context().names().nodeIn(child) == null && MoveRules.mayMove(constraint));
   }
 
-  /** Completes when all members know of the move. */
-  public CompletableFuture<?> move(String child, StateLabel release) {
-    String description = "The move of child '" + child + "' to a node that can read its state";
-    return new ChildMove(operations, description, child, release.constraint(), UUID.randomUUID())
-        .decide(operations.clientFor(child));
+  /** Whether other children must run near a child. */
+  boolean hasNeighbours(String child) {
+    return operations.context().directory().hasResidentNeighbours(child);
+  }
+
+  /** Moves a child to the placement group of a constraint, or without one to the segment of its name, and stores a text as its constraint. */
+  CompletableFuture<?> move(String child, @Nullable Constraint group, String text) {
+    String description = "The move of child '" + child + "' between releases";
+    return new ChildMove(operations, description, child, group, UUID.randomUUID())
+        .decide(operations.clientFor(child), text);
+  }
+
+  /** Returns a child to the place that it had before the cluster gave it this constraint. */
+  CompletableFuture<?> moveBack(String child, String constraint) {
+    String former = ReleaseVisit.formerOf(constraint);
+    return move(child, ConstraintText.read(former).orElse(null), former);
   }
 }

@@ -11,16 +11,21 @@ import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.OtherReleaseException;
+import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.ReleaseVisit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Converts users' child specifications to their stored form, and back. */
 public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
@@ -138,7 +143,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
     if (stored.stopMillis() != defaults.stopMillis()) {
       spec.shutdownTimeout(Duration.ofMillis(stored.stopMillis()));
     }
-    ConstraintText.read(stored.constraint())
+    ConstraintText.read(ReleaseVisit.without(stored.constraint()))
         .filter(where -> BeanLabels.beanIn(where).isEmpty()) // not set by a user
         .ifPresent(where -> constrain(spec, where));
     return spec.build();
@@ -158,11 +163,24 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
 
   /** Deserializes the arguments of a child into new copies. */
   public List<Object> arguments(byte[] stored) {
+    return arguments(stored, fields -> {});
+  }
+
+  /** The same for the start of a child, which is left to another release as if its state were unreadable. */
+  public List<Object> arguments(String child, StoredSpec spec, Rollout rollout) {
+    try {
+      return rollout.read(child, spec.bean(), null, guard -> arguments(spec.arguments(), guard));
+    } catch (OtherReleaseException other) {
+      throw new UnreadableStateException(String.valueOf(other.getMessage()), 0);
+    }
+  }
+
+  private List<Object> arguments(byte[] stored, Consumer<List<String>> guard) {
     if (stored.length == 0) {
       return List.of();
     }
     List<Object> arguments = new ArrayList<>();
-    for (Object argument : values().read(stored)) {
+    for (Object argument : codec.decode(stored, 0, stored.length, ARGUMENT, guard)) {
       arguments.add(Objects.requireNonNull(argument)); // a specification has no null arguments
     }
     return List.copyOf(arguments);
@@ -176,12 +194,16 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
   /** A specification that this node cannot read is equal only to itself. */
   private boolean areEqual(StoredSpec one, StoredSpec other) {
     try {
-      return one.equalsIgnoringArguments(other)
+      return withoutVisit(one).equalsIgnoringArguments(withoutVisit(other))
           && values().equal(one.arguments(), other.arguments());
     } catch (RuntimeException | LinkageError | StackOverflowError unreadable) {
       OperationLog.LOG.debugf(unreadable, "arguments of a '%s' not compared by value", one.bean());
       return false;
     }
+  }
+
+  private static StoredSpec withoutVisit(StoredSpec spec) {
+    return spec.constrained(ReleaseVisit.without(spec.constraint()));
   }
 
   /** Formats a specification for messages, with its arguments. Never throws. */

@@ -20,6 +20,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.group.ChildGroup;
 import io.supervised.engine.segment.group.ChildGroups;
 import io.supervised.engine.segment.placement.BeanLabels;
@@ -95,7 +96,20 @@ public final class Directory {
     OptionalInt registered = registry.locate(name).segment();
     return registered.isPresent()
         ? registered.getAsInt()
-        : names.placed().segmentOf(name).orElse(home);
+        : names
+            .placed()
+            .of(name)
+            .filter(hint -> !hasReturned(name, hint))
+            .map(SegmentHint::segment)
+            .orElse(home);
+  }
+
+  private boolean hasReturned(String name, SegmentHint hint) {
+    return registry
+        .locate(name)
+        .cachedEntry()
+        .filter(entry -> entry.moves() > hint.moves())
+        .isPresent();
   }
 
   /**
@@ -144,6 +158,12 @@ public final class Directory {
             .map(each -> RegistryKey.name(each.getKey()))
             .sorted()
             .toList();
+  }
+
+  /** Whether {@link #near} finds a child among those in memory, which include all that were placed by their constraint. */
+  public boolean hasResidentNeighbours(String child) {
+    return registry.listings().list(segmentOf(child) % segments, false).decoded().values().stream()
+        .anyMatch(entry -> isNear(entry, child));
   }
 
   private static boolean isNear(ChildEntry entry, String child) {

@@ -101,7 +101,8 @@ public record PlacementExplainer(
 
   private static boolean satisfies(Optional<Constraint> constraint, Member member) {
     return constraint
-        .map(where -> PlacementGroups.suits(where, member.name(), member.labels()))
+        .map(where ->
+            PlacementGroups.suits(BeanLabels.required(where), member.name(), member.labels()))
         .orElse(true);
   }
 

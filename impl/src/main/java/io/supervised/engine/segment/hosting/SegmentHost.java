@@ -19,6 +19,7 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.WriteListener;
@@ -28,6 +29,7 @@ import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.WantedChild;
@@ -55,6 +57,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +79,7 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentCommandSender commands;
   private final CommandLimit limit;
   private final SegmentReader reader;
+  private final PlacedNames names;
 
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final SegmentCommits commits;
@@ -107,6 +111,7 @@ public final class SegmentHost implements AutoCloseable {
     this.limit = new CommandLimit(plan.maxQueuedCommands());
     GroupWatch groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
+    this.names = names;
     this.commands = commands;
     this.commits =
         new SegmentCommits(registry.committer(), threads, state, reader, segments::get, events);
@@ -146,7 +151,29 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   private void reconcile(String child) {
-    on(reader.segmentOf(child), segment -> segment.reconcile(child));
+    on(segmentOf(child), segment -> segment.reconcile(child));
+  }
+
+  /**
+   * The segment of a name, as far as this node knows. The holder of its hash segment corrects a hint that the child's return has
+   * outdated, because no other node would. That segment never evicts an entry that refers elsewhere.
+   */
+  public int segmentOf(String child) {
+    SegmentHint hint = names.of(child).orElse(null);
+    int home = reader.homeOf(child);
+    SegmentSupervisor held =
+        hint == null || hint.moves() == 0 || hint.segment() == home ? null : find(home);
+    if (hint != null && held != null && held.isOpen()) {
+      ChildEntry entry = held.known(child);
+      if (entry == null) {
+        names.learn(child, new SegmentHint(home, hint.moves() + 1));
+      } else if (entry.moves() > hint.moves()
+          && !(entry.desired() instanceof DesiredState.Placed)
+          && !(entry.desired() instanceof DesiredState.Moved)) {
+        names.learn(child, new SegmentHint(home, entry.moves()));
+      }
+    }
+    return names.segmentOf(child).orElse(home);
   }
 
   public SegmentThreads threads() {
@@ -252,6 +279,23 @@ public final class SegmentHost implements AutoCloseable {
             .forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
   }
 
+  /** The active and passivated children of this node in those segments of placement groups that pass a test. Blocks. */
+  public Map<String, ChildEntry> childrenInGroups(IntPredicate selected) {
+    Map<String, ChildEntry> found = new HashMap<>();
+    for (HostedSegment segment : held()) {
+      if (segment.number >= plan.hashed() && selected.test(segment.number)) {
+        found.putAll(ask(segment.number, Map.<String, ChildEntry>of(), supervisor -> {
+              Map<String, ChildEntry> wanted = new HashMap<>();
+              supervisor.forEachWanted(wanted::put);
+              return CompletableFuture.completedStage(wanted);
+            })
+            .join());
+        segment.storage().passivatedOf(Set.of()).forEach(found::putIfAbsent);
+      }
+    }
+    return found;
+  }
+
   /** Visits this node's children of some beans, including passivated children. Blocks. */
   public void forEachOf(Collection<SupervisedBean> beans, BiConsumer<String, ChildEntry> action) {
     Set<String> names =
@@ -307,7 +351,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Whether this node is opening the segment of a name, or starting its child. */
   public boolean isAboutToStart(String child) {
-    SegmentSupervisor segment = find(reader.segmentOf(child));
+    SegmentSupervisor segment = find(segmentOf(child));
     return segment != null
         && (segment.isLoading()
             || entry(child)
@@ -318,7 +362,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Whether this node holds the segment of a name, and needs the archive to start its child. */
   public boolean dependsOnArchive(String child) {
-    int number = reader.segmentOf(child);
+    int number = segmentOf(child);
     SegmentSupervisor segment = find(number);
     return segment != null
         && (segment.isOpen() || segment.isLoading())
@@ -327,14 +371,14 @@ public final class SegmentHost implements AutoCloseable {
 
   /** The segment of a name, if it is open on this node. */
   public Optional<SegmentSupervisor> openFor(String child) {
-    return Optional.ofNullable(find(reader.segmentOf(child))).filter(SegmentSupervisor::isOpen);
+    return Optional.ofNullable(find(segmentOf(child))).filter(SegmentSupervisor::isOpen);
   }
 
   /** Loads a name, then passivates or activates its child. The reply is {@code UNSETTLED} if this node cannot answer for it now. */
   public CompletableFuture<Reply> change(
       String child, Function<SegmentPassivation, CompletionStage<Reply>> operation) {
     return askDirectly(
-        reader.segmentOf(child),
+        segmentOf(child),
         UNSETTLED,
         segment -> segment
             .resolving(child, UNSETTLED, () -> operation.apply(new SegmentPassivation(segment)))
@@ -344,7 +388,7 @@ public final class SegmentHost implements AutoCloseable {
   /** Whether a name belongs to the segment of its hash, and that is open on this node. */
   public boolean isOpenHomeOf(String child) {
     int home = reader.homeOf(child);
-    return home != HeldSegments.LOCAL && reader.segmentOf(child) == home && opened(home) != null;
+    return home != HeldSegments.LOCAL && segmentOf(child) == home && opened(home) != null;
   }
 
   /** Starts a child in the segment of its hash. The reply is {@code UNSETTLED} if this node cannot decide there now. */
@@ -385,8 +429,8 @@ public final class SegmentHost implements AutoCloseable {
   private boolean exists(String child) {
     return entry(child)
         .map(known -> known.shouldRun() || known.isPassivated())
-        .orElseGet(() ->
-            mayActivate(child) && registry.mayContain(reader.key(reader.segmentOf(child), child)));
+        .orElseGet(
+            () -> mayActivate(child) && registry.mayContain(reader.key(segmentOf(child), child)));
   }
 
   // ---- for calls
@@ -400,18 +444,18 @@ public final class SegmentHost implements AutoCloseable {
       return RegistrarNames.node(called) == null
           && guard.lost().contains(RegistrarNames.segment(called) % plan.hashed());
     }
-    return guard.isLost(reader.key(reader.segmentOf(called), called));
+    return guard.isLost(reader.key(segmentOf(called), called));
   }
 
   /** Whether there is definitely no child of that name, which this node knows only for its own segments. */
   public boolean lacks(String child) {
-    SegmentSupervisor present = find(reader.segmentOf(child));
+    SegmentSupervisor present = find(segmentOf(child));
     return present != null && present.lacks(child);
   }
 
   /** Whether the absence of a child that this node {@link #lacks} would survive a failover. If not, the holder begins to replicate it. */
   public boolean confirmAbsence(String child) {
-    SegmentSupervisor present = find(reader.segmentOf(child));
+    SegmentSupervisor present = find(segmentOf(child));
     if (present != null && present.isEndUnconfirmed(child)) {
       threads.execute(() -> present.confirmEnd(child));
       return false;
@@ -421,7 +465,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** The reason why a child of this node's segments was given up; empty if it is not known to be. */
   public Optional<String> givenUpReason(String child) {
-    SegmentSupervisor present = find(reader.segmentOf(child));
+    SegmentSupervisor present = find(segmentOf(child));
     return present == null ? Optional.empty() : present.givenUpReason(child);
   }
 

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -55,7 +54,7 @@ public record SegmentPlan(
     ChildGroups groups,
     UnaryOperator<String> supervisorOf,
     Predicate<StoredSpec> canRunHere,
-    Function<byte[], List<Object>> arguments,
+    BiFunction<String, StoredSpec, List<Object>> arguments,
     BiFunction<StoredSpec, StoredSpec, Optional<String>> difference,
     RestartBackoff backoff,
     Duration tombstoneRetention,
@@ -95,7 +94,7 @@ public record SegmentPlan(
         segment,
         bean,
         request.index(),
-        () -> arguments.apply(spec.arguments()),
+        () -> arguments.apply(request.child(), spec),
         limit,
         state,
         request.ticks(),

@@ -51,6 +51,8 @@ public final class BeanLabels {
   public static String text(Constraint constraint) {
     return beanIn(constraint)
         .map(bean -> "on a node with its bean '" + bean + "'")
+        .or(() -> ReleaseVisit.rankIn(constraint)
+            .map(rank -> "on another release until the rollout ends"))
         .orElseGet(constraint::toString);
   }
 
@@ -73,9 +75,11 @@ public final class BeanLabels {
 
   /**
    * The constraint that a node must satisfy to run a child. A {@link StateLabel} is a preference, which requires only
-   * the bean.
+   * the bean, and a {@link ReleaseVisit} requires nothing.
    */
   public static Constraint required(Constraint constraint) {
-    return beanIn(constraint).map(BeanLabels::where).orElse(constraint);
+    return ReleaseVisit.rankIn(constraint).isPresent()
+        ? new WithLabels(Set.of())
+        : beanIn(constraint).map(BeanLabels::where).orElse(constraint);
   }
 }

@@ -39,7 +39,17 @@ public final class ConstraintText {
    * @param inherited the constraint of the other one, as text; empty if it has none
    */
   public static String near(NearTo near, String inherited) {
-    return inherited.isEmpty() ? of(near) : of(near) + INHERITED_SEPARATOR + inherited;
+    return join(near, inherited);
+  }
+
+  static String join(Constraint own, String rest) {
+    return rest.isEmpty() ? of(own) : of(own) + INHERITED_SEPARATOR + rest;
+  }
+
+  /** What follows the first constraint of a text; empty if nothing does. */
+  static String rest(String text) {
+    int at = text.indexOf(INHERITED_SEPARATOR);
+    return at < 0 ? "" : text.substring(at + 1);
   }
 
   /** The constraint that selects the nodes: that of the text, or the one that it has inherited. */

@@ -75,6 +75,19 @@ public record PlacementGroups(
     return owners;
   }
 
+  /** The groups of visits outlive a rollout, so the next one finds them on the nodes of the wrong release. */
+  @Override
+  public boolean isMisplaced(int segment, Member holder, List<Member> members) {
+    int group = group(hashed, segment);
+    Constraint constraint =
+        segment < hashed || group >= constraints.size() ? null : constraints.get(group);
+    return constraint != null
+        && ReleaseVisit.rankIn(constraint).stream()
+            .flatMap(rank ->
+                ReleaseVisit.membersOf(rank, members.stream().filter(eligible).toList()).stream())
+            .anyMatch(member -> !Releases.of(member).equals(Releases.of(holder)));
+  }
+
   /**
    * Reassigns the segments of ineligible nodes one by one. A hash computed without those nodes would be a different one
    * each time that a node joins or leaves.
@@ -112,7 +125,10 @@ public record PlacementGroups(
     }
     return preferred(
         segment,
-        candidates.stream().filter(member -> suits(constraint, member.name(), member.labels())));
+        ReleaseVisit.rankIn(constraint)
+            .map(rank -> ReleaseVisit.membersOf(rank, candidates).stream())
+            .orElseGet(() -> candidates.stream()
+                .filter(member -> suits(constraint, member.name(), member.labels()))));
   }
 
   private static Optional<NodeId> preferred(int segment, Stream<Member> candidates) {

@@ -7,6 +7,7 @@ import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentSupervisor;
+import io.supervised.engine.segment.placement.ReleaseVisit;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,8 @@ record SegmentMoves(SegmentSupervisor segment) {
     ChildController present = segment.controller(child);
     if (present == null || !present.isWanted()) {
       return replyIfNotRunning(child, operation);
-    } else if (present.spec().constraint().equals(constraint)) {
+    } else if (ReleaseVisit.groupOf(present.spec().constraint())
+        .equals(ReleaseVisit.groupOf(constraint))) {
       return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
     } else if (present.isGivenUp()) {
       return Reply.of(Kind.CONFLICT).now();

@@ -67,6 +67,34 @@ class PlacementGroupsTest {
   }
 
   @Test
+  void one_group_follows_the_newest_release_through_any_number_of_deployments() {
+    Placement placement = groups(
+        new ReleaseVisit(0, Set.of(), "").group(), new ReleaseVisit(1, Set.of(), "").group());
+    for (int release = 1; release <= 100; release++) {
+      Member old = member("old", release, Releases.PREFIX + release);
+      Member next = member("next", release + 1, Releases.PREFIX + (release + 1));
+      List<Member> both = List.of(old, next);
+
+      assertThat(of(0, placement.among(both))).containsOnly(next.id());
+      assertThat(of(1, placement.among(both))).containsOnly(old.id());
+      assertThat(of(1, placement.among(List.of(next)))).containsOnly(next.id());
+      assertThat(placement.isMisplaced(HASHED, old, both)).isTrue();
+      assertThat(placement.isMisplaced(HASHED, next, both)).isFalse();
+      assertThat(placement.isMisplaced(0, old, both)).isFalse();
+    }
+  }
+
+  @Test
+  void the_stored_text_of_a_visit_stays_readable() {
+    String text = "labels=supervised.rank:1,supervised.release:861c4646\non=b";
+    ReleaseVisit visit = new ReleaseVisit(1, Set.of("861c4646"), "on=b");
+
+    assertThat(visit.text()).isEqualTo(text);
+    assertThat(ReleaseVisit.parse(text)).contains(visit);
+    assertThat(ReleaseVisit.groupOf(text)).isEqualTo("labels=supervised.rank:1");
+  }
+
+  @Test
   void without_constraints_the_hash_alone_decides() {
     assertThat(groups().among(List.of(A, B))).isEqualTo(HASH.among(List.of(A, B)));
   }
