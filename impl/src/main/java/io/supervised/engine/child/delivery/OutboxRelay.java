@@ -162,7 +162,7 @@ final class OutboxRelay {
         Instant.ofEpochMilli(stored.time()),
         stored.eventNumber(),
         stored.attempts().failures() + 1);
-    Object event = ledger.values().readEvent(stored.payload());
+    Object event = node.readEvent(child, stored.payload(), route.tags());
     Future<?> report = threads.schedule(() -> node.delayed().add(name, 1), SLOW_OBSERVER_MILLIS);
     try {
       node.observers()
