@@ -95,8 +95,7 @@ public final class ChildHost {
 
     this.startedAt = clock.instant();
     this.stateCodec = stateCodec;
-    this.deliveries =
-        new NodeDeliveries(children.values(), clock, stateCodec, () -> rollout.level());
+    this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
     this.problems = new ChildProblems(deliveries::problems);
     this.jobs = new ScheduledJobs(
         timerClock, chains, problems, this::countsCalls, name -> find(name).map(LiveChild::timers));

@@ -3,7 +3,6 @@ package io.supervised.engine.child.delivery;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -74,7 +73,7 @@ public final class NodeDeliveries {
   private final DeliveryClock time;
   private final Clock clock;
   private final Codec codec;
-  private final FormatGate formats;
+
   private final StateRules statelessRules = StateRules.ofStateless();
   private final Map<Class<?>, StoredValues> values = new ConcurrentHashMap<>();
   private final Map<Class<?>, DeliveryRules> rules = new ConcurrentHashMap<>();
@@ -99,9 +98,7 @@ public final class NodeDeliveries {
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
   private @Nullable Instant parkedSince;
 
-  public NodeDeliveries(
-      Collection<? extends HostedChild> children, Clock base, Codec codec, FormatGate formats) {
-    this.formats = formats;
+  public NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
     this.children = children;
     this.time = new DeliveryClock(base);
     this.clock = time.withZone(ZoneOffset.UTC);
@@ -148,7 +145,7 @@ public final class NodeDeliveries {
   }
 
   boolean storesLifeFacts() {
-    return formats.allows(LifeFacts.LEVEL);
+    return rollout.allows(LifeFacts.LEVEL);
   }
 
   public DurableObservers observers() {
