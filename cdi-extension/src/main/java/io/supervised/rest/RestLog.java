@@ -21,4 +21,11 @@ interface RestLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 2841, value = "A REST request was answered with HTTP 504: %s")
   void outcomeUnknown(String cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2849,
+      value =
+          "A REST request was answered with HTTP 503: %s. For %d s, further requests with this reason are logged at debug level")
+  void unavailable(String cause, long seconds);
 }

@@ -1,7 +1,5 @@
 package io.supervised.rest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.supervised.CallCycleException;
 import io.supervised.CallDeniedException;
 import io.supervised.ChildConflictException;
@@ -17,32 +15,56 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.Status;
 import jakarta.ws.rs.ext.ExceptionMapper;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Maps failed calls to HTTP responses. To enable it, declare a subclass with {@code @Provider}, or list it in {@code
  * Application.getClasses()}.
  *
- * <p>The body is an {@code application/problem+json} document with only the status and its reason phrase. The exception is logged: as an
- * error for 500, as a warning for 504, otherwise at debug level. Responses with 429 and 503 have {@code Retry-After: 1}.
+ * <p>The body is an {@code application/problem+json} document with the status and its reason phrase. For 503, its {@code detail} has the
+ * exception's class and message id, but never the message. The exception is logged: as an error for 500, as a warning for 504, as a warning
+ * once in 10 s for each reason of a 503, and otherwise at debug level. Responses with 429 and 503 have {@code Retry-After: 1}.
+ *
+ * @see InvalidCursorMapper
  */
 public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedException> {
+
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
+
+  /** When each reason was last logged. Static, because a server may create a mapper for each request. */
+  private static final Map<String, Long> WARNED = new ConcurrentHashMap<>();
 
   @Override
   public Response toResponse(SupervisedException exception) {
     Status status = statusOf(exception);
-    switch (status) {
-      case INTERNAL_SERVER_ERROR -> RestLog.LOG.internalError(exception);
-      case GATEWAY_TIMEOUT -> RestLog.LOG.outcomeUnknown(exception.toString());
-      default -> RestLog.LOG.debugf(exception, "A REST request was answered with %s", status);
-    }
-    String body = "{\"status\":" + status.getStatusCode() + ",\"title\":\""
-        + status.getReasonPhrase() + "\"}";
-    Response.ResponseBuilder response =
-        Response.status(status).type("application/problem+json").entity(body.getBytes(UTF_8));
+    log(status, exception, System.nanoTime());
+    Response.ResponseBuilder response = ProblemDocument.response(status, exception);
     if (status == Status.TOO_MANY_REQUESTS || status == Status.SERVICE_UNAVAILABLE) {
       response.header(HttpHeaders.RETRY_AFTER, 1);
     }
     return response.build();
+  }
+
+  static void log(Status status, SupervisedException exception, long now) {
+    if (status == Status.INTERNAL_SERVER_ERROR) {
+      RestLog.LOG.internalError(exception);
+    } else if (status == Status.GATEWAY_TIMEOUT) {
+      RestLog.LOG.outcomeUnknown(exception.toString());
+    } else if (status == Status.SERVICE_UNAVAILABLE
+        && isDue(ProblemDocument.reason(exception), now)) {
+      RestLog.LOG.unavailable(exception.toString(), WARNING_INTERVAL.toSeconds());
+    } else {
+      RestLog.LOG.debugf(exception, "A REST request was answered with %s", status);
+    }
+  }
+
+  /** During an outage every request fails, which must not flood the log. */
+  private static boolean isDue(String reason, long now) {
+    Long last = WARNED.putIfAbsent(reason, now);
+    return last == null
+        || (now - last >= WARNING_INTERVAL.toNanos() && WARNED.replace(reason, last, now));
   }
 
   /**
