@@ -157,7 +157,9 @@ final class Keys {
     Set<String> variables = known.stream().map(Variables::of).collect(Collectors.toSet());
     for (String key : given) {
       if (key.startsWith(Variables.PREFIX)) {
-        if (!variables.contains(key) && !Variables.isOfService(key, given)) {
+        if (!variables.contains(key)
+            && !Variables.OF_COMMAND_LINE.contains(key)
+            && !Variables.isOfService(key, given)) {
           ConfigLog.LOG.unknown(key, Spelling.nearest(key, variables));
         }
       } else if (low(key).startsWith(PREFIX)

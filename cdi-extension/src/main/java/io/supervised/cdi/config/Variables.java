@@ -13,6 +13,10 @@ final class Variables {
 
   static final String PREFIX = "SUPERVISED_";
 
+  /** The command line reads these, and may share its environment with a node. */
+  static final Set<String> OF_COMMAND_LINE =
+      Set.of("SUPERVISED_JAVA_OPTS", "SUPERVISED_ADMIN_URL", "SUPERVISED_ADMIN_CACERT");
+
   private static final String HOST = "_SERVICE_HOST";
   private static final Pattern OF_SERVICE = Pattern.compile(
       "(SUPERVISED\\w*?)_(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)");

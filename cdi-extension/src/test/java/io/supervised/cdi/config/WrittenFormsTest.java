@@ -228,6 +228,10 @@ class WrittenFormsTest {
     variables.put("SUPERVISED_NODE_START_TIMEOUT", "PT5S");
     variables.put("SUPERVISED_BEAN_CART_MAX_RESTARTS", "7");
     variables.put("SUPERVISED_NODE_NAM", "ann");
+    variables.put("SUPERVISED_JAVA_OPTS", "-Xmx64m");
+    variables.put("SUPERVISED_ADMIN_URL", "http://127.0.0.1:17700");
+    variables.put("SUPERVISED_ADMIN_CACERT", "ca.pem");
+    variables.put("SUPERVISED_ADMIN_TOKEN", "only-for-operators");
     ConfigReader reader = reader("");
     assertThat(reader.node().cluster().startTimeout()).isEqualTo(Duration.ofSeconds(5));
     assertThat(reader.policy("cart", BeanPolicy.DEFAULT, false).limit().maxRestarts())
