@@ -326,6 +326,8 @@ class EntitiesTest {
     assertThat(admin("/api/entities/order?limit=1")).contains("\"more\":true", "\"next\"");
     assertThat(admin("/api/entities/cart")).contains("SUPV01121");
     assertThat(admin("/api/children/order%2Fa%2Fb%20%231")).contains("\"exists\":true");
+    assertThat(admin("/api/children/a%2Fb%20%231"))
+        .contains("\"exists\":false", "\"didYouMean\":[\"order/a/b #1\"]");
   }
 
   private static String admin(String path) throws Exception {

@@ -65,19 +65,18 @@ final class AdminWiring {
         meters::lastBackup);
     LockTable locks = MaintenanceWiring.locks(parts);
     JobRoutes jobs = new JobRoutes(operator);
-    record Details(Optional<?> lock, List<?> jobs) {}
+    EntityRoutes entities = new EntityRoutes(
+        parts.directory, supervisor, plan.beans(), configuration.supervisors().keySet());
+    record Details(Optional<?> lock, List<?> jobs, Optional<?> didYouMean) {}
     AdminRouteTable routes = AdminRoutes.of(
-        context, child -> new Details(LockRoutes.explain(locks, child), jobs.of(child)));
+        context,
+        child ->
+            new Details(LockRoutes.explain(locks, child), jobs.of(child), entities.withId(child)));
     jobs.addTo(routes);
     new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor::missingNodes, formats).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
-    new EntityRoutes(
-            parts.directory,
-            supervisor,
-            plan.beans(),
-            configuration.supervisors().keySet())
-        .addTo(routes);
+    entities.addTo(routes);
     new EntityQueryRoute(configuration, plan.beans(), node.queries()).addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(

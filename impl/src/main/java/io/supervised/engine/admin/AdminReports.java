@@ -174,10 +174,11 @@ public final class AdminReports {
 
   /** Lists the events after a given number, or else the latest ones. */
   List<Event> events(Map<String, String> query) {
-    return eventRows(
-        query.containsKey("after")
-            ? events.after(number(query, "after", 0, Integer.MAX_VALUE), limit(query))
-            : events.latest(limit(query)));
+    if (query.containsKey("after")) {
+      return eventRows(events.after(number(query, "after", 0, Integer.MAX_VALUE), limit(query)));
+    }
+    boolean notable = "false".equals(query.get("routine"));
+    return eventRows(notable ? events.latestNotable(limit(query)) : events.latest(limit(query)));
   }
 
   private static List<Event> eventRows(List<RecordedEvent> events) {

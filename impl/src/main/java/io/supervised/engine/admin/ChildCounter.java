@@ -6,6 +6,8 @@ import io.supervised.StateUnavailableException;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.segment.directory.PassivatedChildren;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class ChildCounter {
 
   private static final int CACHE_FACTOR = 10;
+
+  /** How long a child may be starting before it counts as unavailable. */
+  private static final Duration START_ALLOWANCE = Duration.ofSeconds(10);
 
   private final Supervisor supervisor;
   private final LongSupplier clock;
@@ -66,10 +71,16 @@ final class ChildCounter {
 
     private final Map<ChildState, Long> states = new TreeMap<>();
     private long restarts;
+    private long unavailable;
 
-    private void add(ChildInfo child) {
+    private void add(ChildInfo child, Instant now) {
       states.merge(child.state(), 1L, Long::sum);
       restarts += child.restarts();
+      unavailable += isUnavailable(child, now) ? 1 : 0;
+    }
+
+    long unavailable() {
+      return unavailable;
     }
 
     Figures figures() {
@@ -81,13 +92,24 @@ final class ChildCounter {
     }
   }
 
+  /** On a healthy cluster, some children are always being activated. */
+  static boolean isUnavailable(ChildInfo child, Instant now) {
+    return switch (child.state()) {
+      case ACTIVE -> false;
+      case STARTING, MOVING ->
+        child.reason().isPresent() || child.since().isBefore(now.minus(START_ALLOWANCE));
+      case RESTARTING, GIVEN_UP -> true;
+    };
+  }
+
   record Figures(long children, long active, long givenUp, long restarts) {}
 
   record Bean(
       String bean,
       @Inline Figures figures,
       @Inline TrafficReport.Calls calls,
-      Optional<Long> passivated) {}
+      Optional<Long> passivated,
+      Optional<Boolean> passivatedUnavailable) {}
 
   /**
    * The outcome of counting. An operator needs the status while the store is unavailable, and its problems then name the cause.
@@ -144,12 +166,13 @@ final class ChildCounter {
 
   private Count count() {
     Count result = new Count(new TreeMap<>(), new TreeMap<>(), new Tally());
+    Instant now = Instant.now();
     supervisor.streamChildren().map(this::current).forEach(child -> {
       for (Tally tally : List.of(
           result.nodes().computeIfAbsent(child.node().name(), none -> new Tally()),
           result.beans().computeIfAbsent(child.bean(), none -> new Tally()),
           result.all())) {
-        tally.add(child);
+        tally.add(child, now);
       }
     });
     return result;
@@ -158,10 +181,11 @@ final class ChildCounter {
   /** Returns a row for each bean that has children, passivated ones included, with the calls for its name. */
   List<Bean> beans(Function<String, TrafficReport.Calls> calls) {
     Count all = snapshot();
-    Optional<Map<String, Long>> idle = passivated()
-        .last()
-        .flatMap(
-            total -> total == 0 ? Optional.of(Map.of()) : passivatedByBean.get().last());
+    Reading<Long> total = passivated();
+    Reading<Map<String, Long>> byBean = total.last().orElse(0L) > 0
+        ? passivatedByBean.get()
+        : new Reading<>(total.last().map(none -> Map.of()), total.failure());
+    Optional<Map<String, Long>> idle = byBean.last();
     Map<String, Tally> tallies = new TreeMap<>(all.beans());
     idle.orElse(Map.of()).keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
     List<Bean> beans = new ArrayList<>();
@@ -169,7 +193,8 @@ final class ChildCounter {
         name,
         tally.figures(),
         calls.apply(name),
-        idle.map(counts -> counts.getOrDefault(name, 0L)))));
+        idle.map(counts -> counts.getOrDefault(name, 0L)),
+        byBean.failure().map(cause -> true))));
     return beans;
   }
 }

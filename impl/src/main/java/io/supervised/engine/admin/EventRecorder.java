@@ -35,6 +35,9 @@ public record EventRecorder(RecentEvents events) implements SupervisorListener {
   static final String PAUSED = "stood still";
   static final String RESUMED = "went on";
 
+  /** The detail of a stop. */
+  static final String PASSIVATED = "passivated";
+
   /** The events that only the affected node observes. */
   static final Set<String> OWN = Set.of(QUORUM_LOST, QUORUM_REGAINED, PAUSED, RESUMED);
 
@@ -53,10 +56,7 @@ public record EventRecorder(RecentEvents events) implements SupervisorListener {
       events.add(PAUSED, resumed.self(), length, resumed.pause());
       events.add(RESUMED, resumed.self(), "");
     } else if (event instanceof QuorumLost lost) {
-      events.add(
-          QUORUM_LOST,
-          lost.quorum().node(),
-          "too few of " + names(lost.quorum()) + " are reachable");
+      events.add(QUORUM_LOST, lost.quorum().node(), lost.cause());
     } else if (event instanceof QuorumRegained regained) {
       events.add(QUORUM_REGAINED, regained.quorum().node(), "with " + names(regained.quorum()));
     } else {
@@ -78,7 +78,7 @@ public record EventRecorder(RecentEvents events) implements SupervisorListener {
     } else if (event instanceof StartedAnywhere started) {
       events.started(started.child(), started.since());
     } else if (event instanceof StoppedAnywhere stopped) {
-      events.add("stopped", stopped.child(), "");
+      events.add("stopped", stopped.child(), stopped.passivated() ? PASSIVATED : "");
     } else if (event instanceof CrashedAnywhere crashed) {
       events.add("crashed", crashed.crash().child(), crashed.crash().reason());
     } else if (event instanceof GivenUpAnywhere ended) {

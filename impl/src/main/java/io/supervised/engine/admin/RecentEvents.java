@@ -11,10 +11,10 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +63,11 @@ public final class RecentEvents implements EventHistory {
 
     RecordedEvent withTime(Instant time) {
       return new RecordedEvent(number, time, kind, child, node, detail, subjectId);
+    }
+
+    /** Whether a busy cluster records such events all the time. */
+    boolean isRoutine() {
+      return kind.equals("started") || detail.equals(EventRecorder.PASSIVATED);
     }
 
     /** Whether only the affected node can report this event. */
@@ -165,6 +170,11 @@ public final class RecentEvents implements EventHistory {
     return after(last - limit, limit);
   }
 
+  /** As {@link #latest}, without starts and passivations. */
+  synchronized List<RecordedEvent> latestNotable(int limit) {
+    return newest(events.stream().filter(event -> !event.isRoutine()).toList(), limit);
+  }
+
   /** Returns the events of a child together with those of nodes and the quorum: the newest up to the limit, oldest first. */
   synchronized List<RecordedEvent> about(String child, int limit) {
     return newest(
@@ -177,13 +187,18 @@ public final class RecentEvents implements EventHistory {
     return Stream.of(events, local, learned).flatMap(Collection::stream);
   }
 
-  /** Removes duplicates, keeping the earliest time of each event; oldest first. */
+  /** Removes duplicates, keeping the earliest time and the first detail of each event; oldest first. */
   private static List<RecordedEvent> deduplicate(Stream<RecordedEvent> events) {
-    Set<List<Object>> known = new HashSet<>();
-    return events
+    Map<List<Object>, RecordedEvent> known = new LinkedHashMap<>();
+    events
         .sorted(Comparator.comparing(RecordedEvent::at))
-        .filter(event -> known.add(event.identity()))
-        .toList();
+        .forEachOrdered(event -> known.merge(
+            event.identity(),
+            event,
+            (first, same) -> first.detail().isEmpty() && !same.detail().isEmpty()
+                ? same.withTime(first.at())
+                : first));
+    return List.copyOf(known.values());
   }
 
   private static List<RecordedEvent> newest(List<RecordedEvent> events, int limit) {

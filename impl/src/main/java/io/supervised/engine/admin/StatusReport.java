@@ -20,7 +20,8 @@ record StatusReport(AdminContext node, ChildCounter counts) {
   /** Longer than the time limit of each node, so that the list is never stale. */
   private static final Duration WAIT = Duration.ofSeconds(2);
 
-  record Problems(boolean healthy, List<String> silentNodes, List<Row> problems) {}
+  record Problems(
+      boolean healthy, Optional<String> summary, List<String> silentNodes, List<Row> problems) {}
 
   record Row(String kind, String reportedBy, long count, Instant since, String message) {}
 
@@ -33,6 +34,7 @@ record StatusReport(AdminContext node, ChildCounter counts) {
       @Inline Figures figures,
       Optional<Long> passivated,
       Optional<Boolean> passivatedUnavailable,
+      long unavailable,
       int formatLevel,
       Optional<Instant> lastBackup,
       List<Certificate> certificates,
@@ -47,7 +49,9 @@ record StatusReport(AdminContext node, ChildCounter counts) {
     ProblemList list = node.problems().apply(WAIT);
     List<Row> rows = new ArrayList<>();
     list.byNode().forEach((name, problems) -> problems.forEach(each -> rows.add(row(name, each))));
-    return new Problems(rows.isEmpty(), list.silentNodes(), rows);
+    rows.sort(ProblemRanking.MOST_SEVERE_FIRST);
+    return new Problems(
+        rows.isEmpty(), ProblemRanking.summary(rows, Instant.now()), list.silentNodes(), rows);
   }
 
   private static Row row(String node, Problem problem) {
@@ -71,6 +75,7 @@ record StatusReport(AdminContext node, ChildCounter counts) {
         count.all().figures(),
         passivated.last(),
         passivated.failure().map(cause -> true),
+        count.all().unavailable(),
         formats.level(),
         node.lastBackup().get().map(time -> time.truncatedTo(ChronoUnit.SECONDS)),
         node.certificates().stream()

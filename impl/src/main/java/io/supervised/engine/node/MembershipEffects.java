@@ -162,7 +162,7 @@ final class MembershipEffects {
       segments.onLeaseExpiring();
       partitionSnapshot.quorumLost(incarnations());
       EngineLog.LOG.quorumLost(nodeName, lossCause);
-      events.postNodeEvent(new QuorumLost(event));
+      events.postNodeEvent(new QuorumLost(event, lossCause));
     } else if (quorumLost) {
       quorumLost = false;
       problems.quorumRegained();

@@ -10,7 +10,7 @@ const TIME_LABELS = 126;
 /** A series is a label, the field of a point, and a colour class. */
 const CHARTS = {
   'calls-chart': [['completed', 'callsPerSecond', 'accent']],
-  'errors-chart': [['unanswered', 'unansweredPerSecond', 'warn'], ['failed', 'failedPerSecond', 'bad']],
+  'errors-chart': [['unanswered', 'unansweredPerSecond', 'warn'], ['thrown', 'failedPerSecond', 'soft']],
   'latency-chart': [['p99', 'p99Millis', 'warn'], ['mean', 'meanMillis', 'accent']],
 };
 

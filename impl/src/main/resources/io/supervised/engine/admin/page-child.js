@@ -46,7 +46,7 @@ function runButton({child, method, running}) {
 
 function facts(child) {
   return [
-    ['Status', child.state && childStatus(child.state)],
+    ['Status', child.state && childStatus(child)],
     ['Bean', child.bean],
     ['Node', child.node ?? child.holder],
     ['Since (UTC)', time(child.since)],
@@ -54,7 +54,7 @@ function facts(child) {
     ['Last failure', child.reason],
     ['Running', child.running && `${child.running} for ${duration(child.runningMillis)}`],
     ['Queued calls', child.waiting && count(child.waiting)],
-    ['Last minute', child.calls && `${count(child.calls)} calls, ${count(child.failed)} failed, mean ${duration(child.meanMillis)}, `
+    ['Last minute', child.calls && `${count(child.calls)} calls, ${count(child.failed)} with an exception, mean ${duration(child.meanMillis)}, `
       + `p99 ${duration(child.p99Millis)}, ${figure(child.busyPercent)} % busy`],
   ].filter(([, value]) => value).flatMap(([label, value]) => [make('dt', {}, label), make('dd', {}, value)]);
 }
@@ -66,6 +66,7 @@ export async function refreshChild() {
     const withoutChild = columns => columns.filter(column => column !== CHILD_COLUMN);
     byId('child-name').textContent = shown;
     byId('child-why').textContent = (child.exists ? '' : 'There is no such child. ') + child.why;
+    update(byId('child-similar'), child.didYouMean, () => (child.didYouMean ?? []).flatMap(name => ['Did you mean ', link(name, () => openChild(name)), '? ']));
     byId('child-existing').hidden = !child.exists;
     byId('child-scheduled').hidden = !child.jobs.length;
     update(byId('child-facts'), child, () => facts(child));

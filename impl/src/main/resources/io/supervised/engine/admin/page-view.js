@@ -34,7 +34,17 @@ export function bar(fraction) {
 }
 
 const STATUS_TONES = {ACTIVE: 'good', PASSIVATED: 'soft', GIVEN_UP: 'bad'};
-export const childStatus = state => badge(state.toLowerCase().replace('_', ' '), STATUS_TONES[state] ?? 'warn');
+
+/** The node that serves this page, as of its last status. */
+export const answering = {node: '', quorum: true};
+
+/** A node without quorum has stopped its own children, and knows nothing current of the others. */
+export function childStatus({state, node}) {
+  if (!answering.quorum && !['PASSIVATED', 'GIVEN_UP'].includes(state)) {
+    return node === answering.node ? badge('stopped', 'bad') : badge('unknown', 'warn');
+  }
+  return badge(state.toLowerCase().replace('_', ' '), STATUS_TONES[state] ?? 'warn');
+}
 
 /** Shows a paragraph if there is text for it. */
 export function note(id, text) {
@@ -43,7 +53,7 @@ export function note(id, text) {
 
 /** Renders the elements only if their data has changed, and keeps the keyboard focus. */
 export function update(parent, data, render) {
-  const json = JSON.stringify(data);
+  const json = JSON.stringify([data, answering.quorum]);
   if (parent.rendered !== json) {
     parent.rendered = json;
     const label = button => button.ariaLabel ?? button.textContent;

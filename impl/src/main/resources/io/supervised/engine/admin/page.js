@@ -4,12 +4,14 @@ import {act, askForToken, get, post} from './page-api.js';
 import {showHistory} from './page-charts.js';
 import {CHILD_COLUMN, EVENT_COLUMNS, JOB_COLUMNS, openChild, refreshChild} from './page-child.js';
 import {
-  badge, bar, byId, bytes, childStatus, count, duration, failures, figure, fill, link, make, note, options, time, update, uptime,
+  answering, badge, bar, byId, bytes, childStatus, count, duration, failures, figure, fill, link, make, note, options, time, update, uptime,
 } from './page-view.js';
 
 const FAST_MILLIS = 2000;
 const SLOW_MILLIS = 5000;
 const TYPING_MILLIS = 200;
+const SAMPLE_SECONDS = 5;
+const UNKNOWN = 'unknown';
 
 const COUNTS = [
   ['Children', row => count(row.children), 'number'],
@@ -19,7 +21,7 @@ const COUNTS = [
 ];
 const CALLS = [
   ['Calls', row => count(row.calls), 'number'],
-  ['Failed', row => failures(row.failed), 'number'],
+  ['Exceptions', row => count(row.failed), 'number'], // not red: most are the application's own refusals
   ['Mean', row => row.calls ? duration(row.meanMillis) : '', 'number'],
   ['p99', row => row.calls ? duration(row.p99Millis) : '', 'number'],
 ];
@@ -27,7 +29,7 @@ const BUSY = ['Busy', row => figure(row.busyPercent) + ' %', 'number'];
 const CHILD_COLUMNS = [
   CHILD_COLUMN,
   ['Bean', row => row.bean],
-  ['Status', row => childStatus(row.state)],
+  ['Status', childStatus],
   ['Node', row => row.node],
   ['Since (UTC)', row => time(row.since)],
   ['Restarts', row => count(row.restarts), 'number'],
@@ -65,40 +67,58 @@ function merged(problems) {
   return [...groups.values()];
 }
 
-function showProblems({cluster, problems: reported, silentNodes, quorum, ready, answeredBy}) {
-  const problems = merged(reported);
-  const summary = (problems.length || 'No') + (problems.length === 1 ? ' problem' : ' problems');
-  const detail = (silentNodes.length ? ` No report from ${silentNodes.join(', ')}.` : '')
-    + ` Node ${answeredBy} has ${quorum ? '' : 'no '}quorum${ready ? '' : ' and is not ready'}.`;
-  update(byId('state'), summary + detail, () => [badge(summary, problems.length ? 'bad' : silentNodes.length ? 'warn' : 'good'), detail]);
-  byId('cluster').textContent = cluster;
-  document.title = (problems.length ? `(${problems.length}) ` : '') + cluster + ' · Supervised';
+/** Has its own request, because the status also waits for counts that an outage can delay or refuse. */
+async function showProblems() {
+  const {summary, problems} = await get('problems');
   byId('trouble').hidden = !problems.length;
+  update(byId('summary'), summary, () => [summary ?? '']);
   fill('problems', [
     ['Kind', row => badge(row.kind, 'bad')],
     ['Message', row => row.message, 'long'],
     ['Affected', row => count(row.count), 'number'],
     ['Reported by', row => row.reportedBy],
     ['Since (UTC)', row => time(row.since)],
-  ], problems);
+  ], merged(problems));
 }
+
+function showHeader({cluster, problems: reported, silentNodes, quorum, ready, answeredBy}) {
+  const problems = merged(reported);
+  const summary = (problems.length || 'No') + (problems.length === 1 ? ' problem' : ' problems');
+  const silent = silentNodes.length ? (quorum ? ' No report from' : ' It cannot ask') + ` ${silentNodes.join(', ')}.` : '';
+  const detail = ` Node ${answeredBy} has ${quorum ? '' : 'no '}quorum${ready ? '' : ' and is not ready'}.` + silent;
+  update(byId('state'), summary + detail, () => [badge(summary, problems.length ? 'bad' : silentNodes.length ? 'warn' : 'good'), detail]);
+  byId('cluster').textContent = cluster;
+  document.title = (problems.length ? `(${problems.length}) ` : '') + cluster + ' · Supervised';
+}
+
+/** While one of these problems lasts, the store or the registry lacks some children. */
+const HIDING_CHILDREN = ['store-failing', 'store-lost-rows', 'state-unavailable', 'grid-merging'];
+
+let countsAreWhole = true;
+let unanswered = null;
+
+const atLeast = (value, {silentNodes}) => (silentNodes.length ? '≥ ' : '') + count(value);
 
 function showTotals(status, top, stores) {
   const refusing = stores.filter(store => store.failing && store.onFailure === 'refuse').map(store => store.node);
-  const available = status.nodes.filter(row => refusing.includes(row.node)).reduce((rest, row) => rest - row.active, status.active);
-  update(byId('totals'), [status, top, available], () => [
-    ['Nodes', count(status.nodes.length)],
-    ['Active children', filterLink(count(status.active), 'state', 'ACTIVE')],
-    ['Passivated children', status.passivatedUnavailable ? 'unknown' : filterLink(count(status.passivated), 'state', 'PASSIVATED')],
-    ['Unavailable children', status.passivatedUnavailable ? make('span', {className: 'bad'}, 'unknown') : failures(status.children - available)],
-    ['Calls, last minute', count(top.calls)],
-    ['Error rate, last minute', figure(top.errorPercent) + ' %'],
+  const unavailable = status.nodes.filter(row => refusing.includes(row.node)).reduce((sum, row) => sum + row.active, status.unavailable);
+  const notable = (value, text) => make('span', {className: value ? (status.healthy ? 'warn' : 'bad') : ''}, text);
+  update(byId('totals'), [status, top, unavailable, unanswered], () => [
+    ['Nodes', status.quorum ? count(status.nodes.length) : UNKNOWN],
+    ['Active children', status.quorum ? filterLink(count(status.active), 'state', 'ACTIVE') : UNKNOWN],
+    ['Passivated children', countsAreWhole ? filterLink(count(status.passivated), 'state', 'PASSIVATED') : UNKNOWN],
+    ['Unavailable children', countsAreWhole ? notable(unavailable, count(unavailable)) : notable(true, UNKNOWN)],
+    ['Calls, last minute', atLeast(top.calls, top)],
+    ['Unanswered, last minute', unanswered ? notable(unanswered.calls, atLeast(unanswered.calls, unanswered)) : UNKNOWN],
   ].map(([label, value]) => make('div', {}, make('dt', {}, label), make('dd', {}, value))));
 }
 
 function nodeStatus(row) {
   if (row.missing) {
     return [badge('missing', 'bad'), make('small', {}, 'since ' + time(row.since))];
+  }
+  if (!answering.quorum) {
+    return row.node === answering.node ? badge('no quorum', 'bad') : badge(UNKNOWN, 'warn');
   }
   return row.drained ? badge('drained', 'warn') : row.java ? badge('up', 'good') : badge('no report', 'warn');
 }
@@ -116,7 +136,8 @@ function showStores(stores) {
 }
 
 function showNodes(status, processes) {
-  const rows = status.nodes.map(node => ({...node, ...processes.nodes.find(process => process.node === node.node)}));
+  const known = status.nodes.map(row => status.quorum || row.node === status.answeredBy ? row : {node: row.node});
+  const rows = known.map(node => ({...node, ...processes.nodes.find(process => process.node === node.node)}));
   fill('nodes', [
     ['Node', row => row.missing ? row.node : [filterLink(row.node, 'node', row.node), row.node === status.answeredBy ? make('small', {}, 'this node') : '']],
     ['Status', nodeStatus],
@@ -135,7 +156,13 @@ function showNodes(status, processes) {
 
 async function showStatus() {
   const status = await get('status');
-  showProblems(status);
+  Object.assign(answering, {node: status.answeredBy, quorum: status.quorum});
+  const whole = status.quorum && !status.passivatedUnavailable && !status.problems.some(({kind}) => HIDING_CHILDREN.includes(kind));
+  if (whole !== countsAreWhole) {
+    countsAreWhole = whole;
+    attempt(showBeans);
+  }
+  showHeader(status);
   const [processes, top] = await Promise.all([get('nodes'), get('top', {limit: 7})]);
   showTotals(status, top, processes.stores);
   showNodes(status, processes);
@@ -150,33 +177,45 @@ function offerBeans(rows) {
 
 async function showBeans() {
   const [beans, {methods, silentNodes}] = await Promise.all([get('beans'), get('methods')]);
+  const whole = countsAreWhole && !beans.some(row => row.passivatedUnavailable);
+  // There is no sum: a child that is activated or passivated between the two counts is in both or in neither.
   fill('beans', [
     ['Bean', row => filterLink(row.bean, 'bean', row.bean), 'long'],
-    ['Children', row => row.passivated === undefined ? 'unknown' : count(row.children + row.passivated), 'number'],
-    ['Passivated', row => count(row.passivated) || 'unknown', 'number'],
-    ...COUNTS.slice(1), ...CALLS, BUSY,
-  ], beans, 'No children');
+    ['Active', row => answering.quorum ? count(row.active) : UNKNOWN, 'number'],
+    ['Waiting to run', row => answering.quorum ? count(row.children - row.active - row.givenUp) : UNKNOWN, 'number'],
+    ['Passivated', row => row.whole ? count(row.passivated) : UNKNOWN, 'number'],
+    ...COUNTS.slice(2), ...CALLS, BUSY,
+  ], beans.map(row => ({...row, whole})), whole ? 'No children' : '');
+  note('beans-note', whole
+    ? beans.some(row => row.passivated) && 'Active and passivated children are counted at different moments. Choose a type under Entities for its total.'
+    : 'This node cannot count all children now, and beans may be missing. That does not mean that children are lost.');
   fill('methods', [['Method', row => row.bean + '.' + row.method, 'long'], ...CALLS, BUSY], methods, 'No calls');
   note('silent', silentNodes.length
-    && `Charts and methods exclude ${silentNodes.join(', ')}: no response, no admin endpoint, or an older version.`);
+    && `Call statistics exclude ${silentNodes.join(', ')}: ${answering.quorum ? 'no response, no admin endpoint, or an older version' : 'this node cannot ask without quorum'}.`);
   offerBeans(beans);
 }
 
 async function showEvents() {
-  const [events, plan] = await Promise.all([get('events'), get('plan')]);
-  fill('events', EVENT_COLUMNS, events.reverse(), 'No events since this node joined');
+  const routine = byId('routine').checked;
+  const [events, plan] = await Promise.all([get('events', {routine}), get('plan')]);
+  fill('events', EVENT_COLUMNS, events.reverse(), routine ? 'No events since this node joined' : 'No recent events except starts and passivations');
   byId('moves').hidden = !plan.length;
   fill('plan', [CHILD_COLUMN, ['From', row => row.from], ['To', row => row.to], ['Reason', row => row.reason, 'long']], plan.slice(0, 20));
 }
 
 async function showJobs() {
   const {jobs, more, silentNodes} = await get('jobs');
-  fill('jobs', JOB_COLUMNS, jobs, 'No scheduled jobs');
+  fill('jobs', JOB_COLUMNS, jobs, 'None found. Reminders, including those with a cron expression, are listed with their child.');
   note('more-jobs', (more ? 'There are more jobs. Open a child to see its own. ' : '')
-    + (silentNodes.length ? `Jobs on ${silentNodes.join(', ')} are missing: no response, or an older version.` : ''));
+    + (silentNodes.length ? `Jobs on ${silentNodes.join(', ')} are missing: ${answering.quorum ? 'no response, or an older version' : 'this node cannot ask without quorum'}.` : ''));
 }
 
-const showCharts = async () => showHistory((await get('history')).points);
+async function showCharts() {
+  const {points, silentNodes} = await get('history');
+  const rates = points.slice(-60 / SAMPLE_SECONDS).map(point => point.unansweredPerSecond);
+  unanswered = {calls: Math.round(SAMPLE_SECONDS * rates.reduce((sum, rate) => sum + rate, 0)), silentNodes};
+  showHistory(points);
+}
 
 async function showParked() {
   const {children, more} = await get('parked');
@@ -243,7 +282,7 @@ async function showEntities(from) {
       note('entity-count', type && `Total: ${count(page.count)}, in no particular order`);
     }
     const values = Object.keys(page.entities[0]?.values ?? {}).map(field => [field, row => [row.values[field] ?? ''].flat().join(', '), 'long']);
-    fill('entities', [['Id', row => row.id, 'long'], CHILD_COLUMN, ...search ? values : [['Status', row => childStatus(row.state)]]], page.entities);
+    fill('entities', [['Id', row => row.id, 'long'], CHILD_COLUMN, ...search ? values : [['Status', childStatus]]], page.entities);
     const turn = (text, cursor) => link(text, () => attempt(() => showEntities(cursor)));
     byId('entity-pages').replaceChildren(...type ? [turn(from ? 'First page' : 'Refresh')] : [], ...page.more ? [' · ', turn('Next page', page.next)] : []);
   }
@@ -270,6 +309,8 @@ async function attempt(show) {
   }
   if (show === showStatus) {
     document.body.classList.toggle('stale', stale);
+  } else if (show === showProblems) {
+    byId('trouble').classList.toggle('outdated', stale);
   }
 }
 
@@ -309,9 +350,10 @@ byId('entity-search').addEventListener('submit', event => {
   event.preventDefault();
   attempt(showEntities);
 });
+byId('routine').addEventListener('input', () => attempt(showEvents));
 byId('configured').addEventListener('toggle', () => attempt(showSettings));
 
-const FAST = [showStatus, showEvents, refreshChild];
+const FAST = [showProblems, showStatus, showEvents, refreshChild];
 const SLOW = [showBeans, showCharts, showJobs, showParked, showChildren, showEntityTypes, showResults];
 FAST.forEach(show => poll(show, FAST_MILLIS));
 SLOW.forEach(show => poll(show, SLOW_MILLIS));

@@ -2,20 +2,26 @@ package io.supervised.engine.admin;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.admin.ShopCluster.Parcel;
 import io.supervised.engine.admin.http.Json;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.TestNodes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,15 +33,21 @@ class AdminPageTest {
 
   private static final String MARKUP = "</textarea><img src=x onerror=alert(1)>&amp;'#?%+";
 
+  private static final Duration LEASE = Duration.ofSeconds(3);
+
+  private final TestDatabase database = new TestDatabase();
   private final ShopCluster cluster = new ShopCluster("admin-page-test");
   private Chromium page;
+  private volatile boolean outage;
 
   @AfterEach
-  void stop() {
+  void stop() throws SQLException {
+    outage = false;
     if (page != null) {
       page.close();
     }
     cluster.close();
+    database.close();
   }
 
   @Test
@@ -79,6 +91,88 @@ class AdminPageTest {
     check("phone");
     node.close();
     page.awaitText(".stale #state", "No response");
+  }
+
+  @Test
+  void a_healthy_cluster_shows_nothing_red_and_a_stopped_database_is_named_first(
+      @TempDir Path profile) throws IOException {
+    assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
+    page = new Chromium(profile);
+    DataSource source = Intercepted.unless(() -> outage, database.source());
+    ClusterSupervisor north = cluster.start("north", source, LEASE);
+    ClusterSupervisor south = cluster.start("south", source, LEASE);
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(north, south)));
+    page.open(north.adminUrl().orElseThrow());
+    page.resize(1440, 2000);
+    ShopCluster.order(south, "order-south");
+    Order order = ShopCluster.order(north, "order-north");
+    // the registry may merge the writes of a short activation, which then leaves no event
+    await().atMost(SOON).untilAsserted(() -> {
+      ShopCluster.passivatedCart(south, "cart-1", 1);
+      assertThat(ShopCluster.command(north, "events")).contains("\"detail\":\"passivated\"");
+    });
+    assertThatThrownBy(order::cancel).isInstanceOf(IOException.class);
+
+    page.awaitText("#state", "No problems");
+    page.awaitText("#methods", "order.cancel");
+    page.awaitText(
+        "#totals", "Active children\n3", "Passivated children\n1", "Unavailable children\n0");
+    page.awaitText("#children", "cart-1");
+    page.awaitText("#calls-chart", "completed");
+    assertThat(page.awaitText("#events", "node up")).doesNotContain("started", "passivated");
+    await().atMost(SOON).untilAsserted(() -> assertThat(redTexts()).isEmpty());
+    check("healthy");
+    page.click("#routine");
+    page.awaitText("#events", "started", "passivated");
+    page.click("#routine");
+
+    outage = true;
+    page.awaitText("#problems td", "no-quorum");
+    page.awaitText("#summary", "The database is unreachable since");
+    page.awaitText("#events", "quorum lost", "supervised.transport.outage-tolerance");
+    awaitViewWithoutQuorum("north", "south");
+    check("database-down");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(ShopCluster.command(north, "beans"))
+            .contains("\"passivatedUnavailable\":true"));
+    outage = false;
+    List.of(north, south).forEach(FaultInjection::crash);
+  }
+
+  @Test
+  void a_node_in_a_partition_says_that_it_has_no_quorum_and_what_it_cannot_know(
+      @TempDir Path profile) throws IOException {
+    assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
+    page = new Chromium(profile);
+    ClusterSupervisor north = cluster.start("north", LEASE);
+    ClusterSupervisor south = cluster.start("south", LEASE);
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(north, south)));
+    ShopCluster.order(north, "order-north");
+    ShopCluster.order(south, "order-south");
+    page.open(south.adminUrl().orElseThrow());
+    page.resize(1440, 2000);
+    page.awaitText("#children", "order-north", "order-south");
+
+    FaultInjection.cutOff(south);
+    page.awaitText("#problems td", "no-quorum");
+    assertThat(page.awaitText("#summary", "'south' has no quorum")).doesNotContain("database");
+    awaitViewWithoutQuorum("south", "north");
+    check("partition");
+    List.of(north, south).forEach(FaultInjection::crash);
+  }
+
+  private void awaitViewWithoutQuorum(String self, String other) {
+    page.awaitText("#totals", "Active children\nunknown", "Passivated children\nunknown", "≥");
+    page.awaitText("#nodes", "no quorum", other + "\tunknown");
+    page.awaitText("#beans", "order\tunknown\tunknown\tunknown");
+    page.awaitText("#beans-note", "cannot count");
+    page.awaitText("#children", "order\tstopped\t" + self, "order\tunknown\t" + other);
+  }
+
+  private String redTexts() {
+    return page.evaluate(
+        "[...document.querySelectorAll('.bad')].filter(e => e.checkVisibility()).map(e => e.outerHTML).join()");
   }
 
   private void enterToken() {

@@ -31,6 +31,19 @@ class RecentEventsTest {
   }
 
   @Test
+  void a_passivation_keeps_its_reason_and_displaces_no_notable_event() {
+    events.add("crashed", child("y"), "sick");
+    events.addLocal("stopped", child("x"), "");
+    events.add("stopped", child("x"), EventRecorder.PASSIVATED);
+    events.add("started", child("z"), "");
+
+    assertThat(events.about("x", 10))
+        .extracting(RecordedEvent::detail)
+        .containsExactly(EventRecorder.PASSIVATED);
+    assertThat(events.latestNotable(1)).extracting(RecordedEvent::kind).containsExactly("crashed");
+  }
+
+  @Test
   void the_events_of_a_child_are_interleaved_with_node_events() {
     events.add("started", child("x"), "");
     events.add("started", child("y"), "");

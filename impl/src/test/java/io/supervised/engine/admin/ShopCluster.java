@@ -25,10 +25,16 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,9 +47,11 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A cluster with orders, carts that are passivated, and scheduled jobs; with its command line. */
@@ -170,6 +178,36 @@ final class ShopCluster implements AutoCloseable {
     Store store = Store.in(directory, options.name(), options.segments(), false, Clock.systemUTC());
     return nodes.start(
         nodes.configuration().in(options.with(store)).with(admin).named(node), beans(order));
+  }
+
+  /** Starts a node that finds the others in a database, and keeps its entries there. */
+  ClusterSupervisor start(String node, DataSource database, Duration lease) {
+    String name = nodes.options().name();
+    DatabaseDiscovery discovery = new DatabaseDiscovery(
+        FreeEndpoints.draw(1).get(0),
+        new JdbcNodeTable(() -> database, name),
+        lease.multipliedBy(3));
+    Store store = Store.in(() -> database, name, 16, Clock.systemUTC())
+        .with(new FailurePolicy(true, SOON, SOON));
+    return start(
+        node,
+        new ClusterOptions(name, discovery, 16, false, TestTimeouts.START).with(store),
+        lease);
+  }
+
+  ClusterSupervisor start(String node, Duration lease) {
+    return start(node, nodes.options(), lease);
+  }
+
+  private ClusterSupervisor start(String node, ClusterOptions options, Duration lease) {
+    return nodes.start(
+        nodes
+            .configuration()
+            .in(options)
+            .with(new OwnershipOptions(lease, OptionalInt.empty(), true, false, Optional.empty()))
+            .with(admin)
+            .named(node),
+        beans(Order::new));
   }
 
   private static SupervisedBean[] beans(Supplier<?> order) {

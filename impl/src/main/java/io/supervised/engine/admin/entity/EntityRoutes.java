@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.entity;
 
+import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminReports;
 import io.supervised.engine.admin.PassivatedReport;
@@ -63,6 +64,17 @@ public final class EntityRoutes {
         "/api/entities", Permission.READ, request -> Response.of(Map.of("types", types.keySet())));
     routes.get("/api/entities/{type}", Permission.READ, request -> Response.of(page(request)));
     routes.post("/api/entities/{type}/terminate", this::terminate, "confirm", "from", "limit");
+  }
+
+  /** The full names of the entities that have this id, unless a child has it as its name. */
+  public Optional<List<String>> withId(String id) {
+    if (id.isEmpty() || id.length() > Entities.MAX_ID_LENGTH || supervisor.exists(id)) {
+      return Optional.empty();
+    }
+    return Optional.of(types.values().stream()
+        .map(scoped -> scoped.prefix() + scoped.type().childName(id))
+        .filter(supervisor::exists)
+        .toList());
   }
 
   private record Row(String id, String child, String state) {}

@@ -27,7 +27,10 @@ public final class TextTable {
 
   /** Fields that hold sentences instead of names, and so are never pasted into a command. */
   private static final Set<String> PROSE =
-      Set.of("detail", "error", "failure", "lastFailure", "message", "reason", "why");
+      Set.of("detail", "error", "failure", "lastFailure", "message", "reason", "summary", "why");
+
+  /** The lists that a response with {@code more} can have a page of. */
+  private static final Set<String> PAGED = Set.of("children", "entities", "jobs");
 
   /** A field whose name ends with its unit is printed with a suitable unit in each cell instead. */
   private static final Pattern UNIT = Pattern.compile("(Bytes|Millis|Seconds|^millis|^seconds)$");
@@ -41,7 +44,10 @@ public final class TextTable {
     Object value = Fields.of(response);
     StringBuilder out = new StringBuilder();
     if (value instanceof Map<?, ?> map) {
-      map.forEach((name, member) -> write(out, String.valueOf(name), member));
+      map.forEach((name, member) -> {
+        boolean emptyPage = map.containsKey("more") && PAGED.contains(name) && isNothing(member);
+        write(out, String.valueOf(name), emptyPage ? "none" : member);
+      });
       if (out.toString().endsWith("\n\n")) {
         out.setLength(out.length() - 1);
       }

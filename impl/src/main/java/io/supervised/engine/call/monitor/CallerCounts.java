@@ -1,5 +1,8 @@
 package io.supervised.engine.call.monitor;
 
+import io.supervised.CallDeniedException;
+import io.supervised.IdempotencyConflictException;
+import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import java.util.ArrayDeque;
@@ -32,12 +35,20 @@ public final class CallerCounts {
     if (failure != null) {
       failed.increment();
     }
-    if (failure instanceof NotExecutedException || failure instanceof OutcomeUnknownException) {
+    if (failure instanceof OutcomeUnknownException
+        || (failure instanceof NotExecutedException && !isAnswer(failure))) {
       unanswered.increment();
     }
   }
 
-  /** The number of calls so far that were refused or whose outcome is unknown. */
+  /** A healthy cluster gives these refusals too. */
+  private static boolean isAnswer(Throwable refusal) {
+    return refusal instanceof NoSuchChildException
+        || refusal instanceof CallDeniedException
+        || refusal instanceof IdempotencyConflictException;
+  }
+
+  /** The number of calls so far that the cluster could not run, or whose outcome is unknown. */
   public long unanswered() {
     return unanswered.sum();
   }

@@ -42,8 +42,8 @@ public final class ClusterChildEvents {
     enabled = true;
     registry.watch(
         any -> true,
-        (name, now) ->
-            events.postChildTask(target -> dispatch(target, children.changed(name, now.child()))));
+        (name, now) -> events.postChildTask(
+            target -> dispatch(target, children.changed(name, now.child()), now.isPassivated())));
     List<ChildInfo> running = new ArrayList<>();
     registry
         .listings()
@@ -54,7 +54,7 @@ public final class ClusterChildEvents {
 
   private void addRunning(ChildInfo child, SupervisorListener listener, ClusterNode self) {
     if (child.node().equals(self)) {
-      dispatch(listener, children.changed(child.name(), Optional.of(child)));
+      dispatch(listener, children.changed(child.name(), Optional.of(child)), false);
     } else {
       children.begin(child);
     }
@@ -66,20 +66,21 @@ public final class ClusterChildEvents {
 
   public void gone(ClusterNode node) {
     if (enabled) {
-      events.postNodeTask(target -> dispatch(target, children.onNodeDown(node)));
+      events.postNodeTask(target -> dispatch(target, children.onNodeDown(node), false));
     }
   }
 
-  private static void dispatch(SupervisorListener listener, List<Change> changes) {
-    changes.forEach(change -> dispatch(listener, change));
+  private static void dispatch(
+      SupervisorListener listener, List<Change> changes, boolean passivated) {
+    changes.forEach(change -> dispatch(listener, change, passivated));
   }
 
-  private static void dispatch(SupervisorListener listener, Change change) {
+  private static void dispatch(SupervisorListener listener, Change change, boolean passivated) {
     if (change instanceof Started started) {
       listener.onEvent(
           new StartedAnywhere(event(started.child()), started.child().since()));
     } else if (change instanceof Stopped stopped) {
-      listener.onEvent(new StoppedAnywhere(event(stopped.child())));
+      listener.onEvent(new StoppedAnywhere(event(stopped.child()), passivated));
     } else if (change instanceof Moved moved) {
       listener.onEvent(new MovedAnywhere(new MoveEvent(event(moved.child()), moved.from())));
     } else if (change instanceof Crashed crashed) {

@@ -31,8 +31,8 @@ public sealed interface SupervisorEvent {
   record RunFailed(ClusterNode self, String child, String method, String cause)
       implements SupervisorEvent {}
 
-  /** This node has lost its lease: its children are being stopped. */
-  record QuorumLost(QuorumEvent quorum) implements SupervisorEvent {}
+  /** This node has lost its lease: its children are being stopped. The cause is that of the log message. */
+  record QuorumLost(QuorumEvent quorum, String cause) implements SupervisorEvent {}
 
   /** This node has a lease again: its children start. */
   record QuorumRegained(QuorumEvent quorum) implements SupervisorEvent {}
@@ -104,7 +104,7 @@ public sealed interface SupervisorEvent {
   record StartedAnywhere(ChildEvent child, Instant since) implements SupervisorEvent {}
 
   /** A child is no longer active where it was. */
-  record StoppedAnywhere(ChildEvent child) implements SupervisorEvent {}
+  record StoppedAnywhere(ChildEvent child, boolean passivated) implements SupervisorEvent {}
 
   /** A child has crashed somewhere in the cluster, and will be started again. */
   record CrashedAnywhere(CrashEvent crash) implements SupervisorEvent {}

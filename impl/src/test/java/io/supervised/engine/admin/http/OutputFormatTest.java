@@ -61,6 +61,14 @@ class OutputFormatTest {
   }
 
   @Test
+  void an_empty_page_says_so() {
+    record Report(List<String> silentNodes, List<String> jobs, boolean more) {}
+    Report empty = new Report(List.of(), List.of(), false);
+    assertThat(TextTable.of(empty)).isEqualToNormalizingWhitespace("jobs none more false");
+    assertThat(Json.of(empty)).contains("\"jobs\":[]");
+  }
+
+  @Test
   void a_table_escapes_the_invisible_characters_of_a_name() {
     assertThat(TextTable.of(List.of(Map.of("child", "a\u200cb\n"))))
         .isEqualTo("child\na\\u{200C}b\\u{A}\n");

@@ -2,6 +2,9 @@ package io.supervised.engine.call.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.CallDeniedException;
+import io.supervised.IdempotencyConflictException;
+import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.engine.call.monitor.CallerCounts.Totals;
 import io.supervised.engine.segment.RegistrarNames;
@@ -20,6 +23,14 @@ class CallerCountsTest {
     counts.recordOutcome(RegistrarNames.at("north"), new NotExecutedException("refused"));
     assertThat(counts.lastMinute()).isEqualTo(new Totals(3, 2));
     assertThat(counts.unanswered()).isOne();
+  }
+
+  @Test
+  void a_refusal_that_a_healthy_cluster_gives_is_an_answer() {
+    counts.recordOutcome("cart", new NoSuchChildException("absent"));
+    counts.recordOutcome("cart", new CallDeniedException("no role"));
+    counts.recordOutcome("cart", new IdempotencyConflictException("other arguments"));
+    assertThat(counts.unanswered()).isZero();
   }
 
   @Test
