@@ -1,7 +1,9 @@
 package io.supervised;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +26,14 @@ import org.jspecify.annotations.Nullable;
  * it may include some concurrent calls and omit others.
  *
  * <p>Values compare in the same way with every store. Text is case-sensitive and ordered as by {@link String#compareTo}, up to its first
- * {@value #MAX_ORDERED_BYTES} bytes in UTF-8. Numbers compare by value, whatever their class and scale. Enums have the order of their
+ * {@value #MAX_ORDERED_BYTES} bytes in UTF-8, where each half of a surrogate pair counts as three. Numbers compare by value, whatever their
+ * class and scale, and a {@code float} argument stands for the decimal that its text shows. Enums have the order of their
  * declaration, and times with an offset or a zone compare by their instant. A {@code UUID}, {@code Period} or {@code ZoneId} is ordered by its
- * text. Null is ordered first, and satisfies only {@code equalTo} and {@code in}.
+ * text. Null is ordered first, and is in no range. A record with one component, or an adapted value, compares as that component or its stored form.
+ * A condition accepts either.
  *
  * <p>Each method throws {@link IllegalArgumentException} at once if the field is not indexed or a value does not fit its type. {@link #page},
- * {@link #ids} and {@link #count} block, and never return a partial result. They throw {@link NotExecutedException} if a part of the data is
+ * {@link #ids}, {@link #count}, {@link #sum} and {@link #countBy} block, and never return a partial result. They throw {@link NotExecutedException} if a part of the data is
  * unreachable or unreadable, if an index is still being built, or if a node runs a release of Supervised without queries.
  */
 public interface EntityQuery {
@@ -37,7 +41,10 @@ public interface EntityQuery {
   /** The maximum number of rows of a page, and of values for {@code in}. */
   int MAX_SIZE = 1_000;
 
-  /** The length up to which a text is ordered. A longer text is not valid as a bound or a prefix. */
+  /** The maximum number of values in the result of {@link #countBy}. */
+  int MAX_GROUPS = 10_000;
+
+  /** The maximum length of a bound or a prefix, in UTF-8, and the length up to which a text is ordered. */
   int MAX_ORDERED_BYTES = 500;
 
   /**
@@ -48,6 +55,42 @@ public interface EntityQuery {
    * @return the restricted query
    */
   EntityQuery equalTo(String field, @Nullable Object value);
+
+  /**
+   * Requires that a field has another value. It selects exactly the entities that {@link #equalTo} does not, so null differs from each value.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param value the value, or null
+   * @return the restricted query
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default EntityQuery notEqualTo(String field, @Nullable Object value) {
+    throw new UnsupportedOperationException("notEqualTo");
+  }
+
+  /**
+   * Requires that a field is greater than or equal to a value.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param value the inclusive lower bound
+   * @return the restricted query
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default EntityQuery atLeast(String field, Object value) {
+    throw new UnsupportedOperationException("atLeast");
+  }
+
+  /**
+   * Requires that a field is less than or equal to a value.
+   *
+   * @param field the name of an indexed field that is not a collection
+   * @param value the inclusive upper bound
+   * @return the restricted query
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default EntityQuery atMost(String field, Object value) {
+    throw new UnsupportedOperationException("atMost");
+  }
 
   /**
    * Requires that a field is greater than a value.
@@ -132,8 +175,9 @@ public interface EntityQuery {
   EntityQuery orderByDescending(String field);
 
   /**
-   * Returns one page of the result. An entity that matches from the first page to the last, and whose place in the order does not change, is on
-   * exactly one page. A cursor is valid on every node and does not expire. It contains the id and the ordering value of the last row.
+   * Returns one page of the result. A page has each entity of its range once, also while ordering values change. An entity that matches from
+   * the first page to the last, and whose place in the order does not change between pages, is on exactly one page. A cursor is valid on every
+   * node, until a release changes the order. It contains the id and the ordering value of the last row.
    *
    * @param <R> the type of a row
    * @param row a record whose components are {@code String id} and indexed fields, with their names and types. A collection is declared as a
@@ -141,7 +185,8 @@ public interface EntityQuery {
    * @param cursor {@link QueryPage#next} of the previous page; null for the first page
    * @param limit the maximum number of rows, 1 to {@value #MAX_SIZE}
    * @return the page
-   * @throws IllegalArgumentException if the record does not fit, the limit is out of range, or the cursor is not one of this order
+   * @throws IllegalArgumentException if the record does not fit, the limit is out of range, or the cursor is damaged or not one of this
+   *     entity type and order
    */
   <R extends Record> QueryPage<R> page(Class<R> row, @Nullable String cursor, int limit);
 
@@ -150,4 +195,31 @@ public interface EntityQuery {
 
   /** {@return the number of matching entities} The cost grows with that number. */
   long count();
+
+  /**
+   * Adds up a field of the matching entities, without rounding. A {@code float} or {@code double} counts as the decimal that its text shows.
+   * Null values are ignored. Each entity counts once, and the cost grows with their number.
+   *
+   * @param field the name of an indexed number that is not a collection
+   * @return the sum; zero if there is no value
+   * @throws ArithmeticException if a value is infinite or not a number
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default BigDecimal sum(String field) {
+    throw new UnsupportedOperationException("sum");
+  }
+
+  /**
+   * Counts the matching entities for each value of a field. For a collection, an entity counts once for each distinct element. Values that
+   * compare as equal, such as {@code 1.5} and {@code 1.50}, form one group, which has the value of the entity with the first id. The cost grows
+   * with the number of entities.
+   *
+   * @param field the name of an indexed field
+   * @return an unmodifiable map in the ascending order of the values, which have the declared class; it has the key null if a value is null
+   * @throws IllegalStateException if there are more than {@value #MAX_GROUPS} values
+   * @throws UnsupportedOperationException if the application has implemented this interface without this method
+   */
+  default Map<Object, Long> countBy(String field) {
+    throw new UnsupportedOperationException("countBy");
+  }
 }

@@ -18,8 +18,11 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The field is a {@code String}, a primitive or its wrapper, a {@code BigInteger} or {@code BigDecimal}, an enum, a {@code UUID}, a value
- * of {@code java.time}, or a collection of one of these. Any other type is a definition error, as are a {@link Secret} field, a field with the
+ * of {@code java.time}, a record with one such component, a value whose {@link io.supervised.spi.ValueAdapter} stores one of these, or a
+ * collection of one of these. Any other type is a definition error, as are a {@link Secret} field, a field with the
  * name {@code id}, and a durability other than {@link Durability#EACH_CALL}.
+ *
+ * <p>The indexed collections of one entity can have {@value #MAX_ELEMENTS} distinct elements in all. A call that adds more is rolled back.
  *
  * <p>A release can add or remove this annotation for existing entities. Queries follow {@link FormerNames} and apply a {@link Migration}. If a
  * stored state lacks the field, they use the value that the constructor without parameters assigns to it.
@@ -27,4 +30,8 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RUNTIME)
 @Target(FIELD)
-public @interface Indexed {}
+public @interface Indexed {
+
+  /** The maximum number of distinct elements in the indexed collections of one entity. */
+  int MAX_ELEMENTS = 25_000;
+}

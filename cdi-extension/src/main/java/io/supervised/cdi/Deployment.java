@@ -174,7 +174,8 @@ final class Deployment {
           "has everyNode and " + instances
               + " instances: the two are mutually exclusive; remove one");
     }
-    Optional<StateRules> state = new AnnotatedState(type, name, supervised, config)
+    Optional<StateRules> state = new AnnotatedState(
+            type, name, supervised, config, valueAdapters.definitions())
         .rules(objection -> objectTo(type, objection));
     boolean entity = EntityType.of(type).isPresent();
     if (entity && state.isEmpty()) {

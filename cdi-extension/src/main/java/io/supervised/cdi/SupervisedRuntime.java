@@ -145,13 +145,14 @@ public final class SupervisedRuntime {
     Configuration configuration = config.node();
     calls = new CallContexts(config.context(), container, deployment.types(), contexts);
     Consumer<SupervisedBean> stubbed = bean -> beans.put(bean.type(), bean);
+    List<String> adapterProblems = deployment.valueAdapters().define(container);
     configured = deployment.configured(config, container, frames, contexts, calls, stubbed);
     configured.forEach(stubbed);
     config.warnOfUnknownKeys();
     configuration = config.withSettings(configuration);
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
-    problems.addAll(deployment.valueAdapters().define(container));
+    problems.addAll(adapterProblems);
     configuration = configuration.with(
         configuration.calls().withAdapters(deployment.valueAdapters().definitions()));
     problems.addAll(childPoints.problems(configured));

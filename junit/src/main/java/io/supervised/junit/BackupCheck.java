@@ -189,14 +189,15 @@ public final class BackupCheck {
 
     private void add(Class<?> type) {
       Supervised annotation = annotation(type);
-      List<String> objections = StateRules.definitionErrors(type);
+      List<String> objections = StateRules.definitionErrors(type, adapters);
       if (!objections.isEmpty()) {
         throw new IllegalArgumentException(type.getName() + ": " + String.join("; ", objections));
       }
       List<String> names = Stream.concat(
               Stream.of(BeanNames.declared(type, annotation.name())), BeanNames.former(type))
           .toList();
-      StateRules.of(type, annotation.durability(), Duration.ZERO, annotation.stateVersion())
+      StateRules.of(
+              type, annotation.durability(), Duration.ZERO, annotation.stateVersion(), adapters)
           .ifPresent(rules -> names.forEach(name -> beans.put(name, rules)));
       names.forEach(name ->
           deployed.put(name, new Deployed(type, new StoredValues(type, codec, differences(name)))));

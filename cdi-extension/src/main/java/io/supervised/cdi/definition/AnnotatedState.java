@@ -11,24 +11,35 @@ import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.codec.adapter.AdapterDefinition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Derives the state rules of a bean from its class, its annotation and the configuration. */
 public record AnnotatedState(
-    Class<?> type, String name, Supervised annotation, ConfigReader config) {
+    Class<?> type,
+    String name,
+    Supervised annotation,
+    ConfigReader config,
+    List<AdapterDefinition> adapters) {
 
   private static final Duration USUAL = Duration.ofSeconds(1);
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
 
+  /** For an application without adapters. */
+  public AnnotatedState(Class<?> type, String name, Supervised annotation, ConfigReader config) {
+    this(type, name, annotation, config, List.of());
+  }
+
   /** Reports each invalid value to {@code objections}, and uses the default in its place. */
   public Optional<StateRules> rules(Consumer<String> objections) {
-    StateRules.definitionErrors(type).forEach(objections);
+    StateRules.definitionErrors(type, adapters).forEach(objections);
     if (annotation.stateVersion() < 0) {
       objections.accept(
           "has the stateVersion " + annotation.stateVersion() + "; make it 0 or more");
@@ -38,7 +49,8 @@ public record AnnotatedState(
         type,
         isTransactional() ? Durability.EACH_CALL : durability,
         config.saveEvery(name, interval(objections)),
-        annotation.stateVersion());
+        annotation.stateVersion(),
+        adapters);
     if (rules.isEmpty()) {
       config.hasNoState(name);
       if (isTransactional()) {

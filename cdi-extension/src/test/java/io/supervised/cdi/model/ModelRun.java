@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.core.ConditionFactory;
@@ -289,6 +290,12 @@ final class ModelRun {
             .page(Account.Wallet.Row.class, null, 10)
             .rows())
         .isEqualTo(rows);
+    EntityQuery filled = all.notEqualTo("sum", 0).atLeast("sum", 1);
+    assertThat(filled.sum("sum").longValueExact())
+        .isEqualTo(rows.stream().mapToLong(Account.Wallet.Row::sum).sum());
+    assertThat(filled.countBy("sum"))
+        .isEqualTo(rows.stream()
+            .collect(Collectors.groupingBy(Account.Wallet.Row::sum, Collectors.counting())));
     for (Account.Wallet.Row row : rows) {
       int item = Collections.max(row.added());
       assertThat(all.contains("added", item).count())

@@ -13,10 +13,13 @@ import com.google.protobuf.Struct;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.Durability;
+import io.supervised.Entities;
+import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.values.ForeignValues.Opaque;
@@ -279,6 +282,27 @@ class ValueAdapterTest {
         port, Map.of(), Vault.class, Inbox.class, PathAdapter.class, RootedPathAdapter.class)) {
       assertThat(application.supervisor().child(Vault.class, "vault").proxy().keep(Path.of("a")))
           .isEqualTo(Path.of("/a"));
+    }
+  }
+
+  @SupervisedEntity
+  static class Upload {
+    @Keep
+    @Indexed
+    Path file;
+
+    void store(Path target) {
+      file = target;
+    }
+  }
+
+  @Test
+  void an_adapted_field_can_be_indexed() {
+    try (Application application =
+        Application.start(port, Map.of(), Upload.class, PathAdapter.class)) {
+      Entities<Upload> uploads = application.supervisor().entities(Upload.class);
+      uploads.get(1).store(Path.of("a"));
+      assertThat(uploads.query().equalTo("file", Path.of("a")).ids()).containsExactly("1");
     }
   }
 

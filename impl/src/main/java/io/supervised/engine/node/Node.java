@@ -74,7 +74,8 @@ public final class Node {
   private Node(NodeWiring parts, StartProgress progress) {
     this.progress = progress;
     this.parts = parts;
-    this.queries = new QueryRunner(parts.configuration, parts.segments, parts.registrars);
+    this.queries = new QueryRunner(
+        parts.configuration, parts.segments, parts.registrars, parts.lookup, parts.formats);
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);

@@ -18,6 +18,7 @@ public final class BoundedTransactions implements AutoCloseable {
 
   private final Connection connection;
   private int previousIsolation = Connection.TRANSACTION_READ_COMMITTED;
+  private int isolation = previousIsolation;
   private long previousTimeout = -1;
 
   public BoundedTransactions(Connection connection) {
@@ -26,15 +27,25 @@ public final class BoundedTransactions implements AutoCloseable {
 
   /** Returns the connection to work with. No transaction may be open. */
   public Connection begin(Duration maxIdle) throws SQLException {
+    return begin(maxIdle, Connection.TRANSACTION_READ_COMMITTED, "READ COMMITTED");
+  }
+
+  /** As {@link #begin}, for a transaction whose statements all see the same commits. */
+  public Connection beginSnapshot(Duration maxIdle) throws SQLException {
+    return begin(maxIdle, Connection.TRANSACTION_REPEATABLE_READ, "REPEATABLE READ");
+  }
+
+  private Connection begin(Duration maxIdle, int level, String levelName) throws SQLException {
     Dialect product = Dialect.of(connection);
     if (product == Dialect.POSTGRESQL) {
       // behind PgBouncer, a setting of the session would reach other clients
-      return beginningEachWith("SET TRANSACTION ISOLATION LEVEL READ COMMITTED;"
+      return beginningEachWith("SET TRANSACTION ISOLATION LEVEL " + levelName + ";"
           + " SET LOCAL idle_in_transaction_session_timeout = "
           + Math.min(Integer.MAX_VALUE, maxIdle.toMillis()));
     }
     previousIsolation = connection.getTransactionIsolation();
-    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    isolation = level;
+    connection.setTransactionIsolation(level);
     if (product == Dialect.MARIADB) {
       try (Statement query = connection.createStatement();
           ResultSet row = query.executeQuery("SELECT @@idle_transaction_timeout")) {
@@ -77,7 +88,7 @@ public final class BoundedTransactions implements AutoCloseable {
       if (previousTimeout >= 0) {
         execute("SET idle_transaction_timeout = " + previousTimeout);
       }
-      if (previousIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+      if (previousIsolation != isolation) {
         connection.setTransactionIsolation(previousIsolation);
       }
     } catch (SQLException broken) {

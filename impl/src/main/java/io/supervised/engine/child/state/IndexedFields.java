@@ -5,50 +5,70 @@ import io.supervised.Keep;
 import io.supervised.Secret;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.adapter.Adapters;
+import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexSchema;
 import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.QueryLog;
+import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.DeclaredType;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.snapshot.Snapshot;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Indexed} fields of a bean, and their values in its stored states. Thread-safe. */
 public final class IndexedFields {
   private final StateRules rules;
-  private final List<DeclaredType> types;
+  private final List<DeclaredType> types = new ArrayList<>();
+  private final List<IndexedForm> forms = new ArrayList<>();
+
+  /** The positions of the indexed collections among the kept fields. */
+  private final List<Integer> collections = new ArrayList<>();
+
   private final IndexSchema schema;
   private volatile @Nullable Object initial;
 
-  IndexedFields(StateRules rules) {
-    Class<?> bean = rules.schema().bean();
-    List<Field> fields = KeepFieldsForm.of(bean).stream()
-        .filter(field -> field.isAnnotationPresent(Indexed.class))
-        .toList();
+  /** Leaves out a field that has a definition error for its type. */
+  IndexedFields(StateRules rules, Adapters adapters) {
+    List<Field> kept = KeepFieldsForm.of(rules.schema().bean());
+    List<IndexedField> fields = new ArrayList<>();
+    for (Field field : kept) {
+      DeclaredType type = DeclaredType.of(rules.schema().bean()).typeOf(field);
+      IndexedForm form = field.isAnnotationPresent(Indexed.class)
+          ? IndexedForm.of(type, adapters).orElse(null)
+          : null;
+      if (form != null) {
+        types.add(type);
+        forms.add(form);
+        fields.add(describe(field, type, form.plain()));
+        if (Collection.class.isAssignableFrom(type.raw())) {
+          collections.add(kept.indexOf(field));
+        }
+      }
+    }
     this.rules = rules;
-    this.types = fields.stream().map(DeclaredType.of(bean)::typeOf).toList();
-    this.schema = new IndexSchema(
-        IntStream.range(0, fields.size())
-            .mapToObj(at -> describe(fields.get(at), types.get(at)))
-            .toList(),
-        rules.migration().isPresent() ? rules.version() : 0);
+    this.schema =
+        new IndexSchema(List.copyOf(fields), rules.migration().isPresent() ? rules.version() : 0);
   }
 
-  private static IndexedField describe(Field field, DeclaredType type) {
-    Class<?> value = valueClass(type);
+  private static IndexedField describe(Field field, DeclaredType type, Class<?> value) {
     Map<String, String> constants = new TreeMap<>();
     Stream.of(value.getDeclaredFields())
         .filter(Field::isEnumConstant)
@@ -62,25 +82,17 @@ public final class IndexedFields {
         constants);
   }
 
-  /** The class of a value or of its elements, with a wrapper in place of a primitive. */
-  public static Class<?> valueClass(DeclaredType type) {
-    Class<?> raw = Collection.class.isAssignableFrom(type.raw())
-        ? type.asSupertype(Collection.class).argument(0).raw()
-        : type.raw();
-    return MethodType.methodType(raw).wrap().returnType();
-  }
-
   /** Definition errors, one sentence each. */
-  static List<String> definitionErrors(Class<?> bean) {
+  static List<String> definitionErrors(Class<?> bean, Adapters adapters) {
     return Stream.<Class<?>>iterate(bean, Objects::nonNull, Class::getSuperclass)
         .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
         .filter(field -> field.isAnnotationPresent(Indexed.class))
-        .flatMap(field -> Stream.ofNullable(objection(bean, field))
+        .flatMap(field -> Stream.ofNullable(objection(bean, field, adapters))
             .map(objection -> "its field " + field.getName() + " with @Indexed " + objection))
         .toList();
   }
 
-  private static @Nullable String objection(Class<?> bean, Field field) {
+  private static @Nullable String objection(Class<?> bean, Field field, Adapters adapters) {
     DeclaredType type = DeclaredType.of(bean).typeOf(field);
     if (BeanAnnotations.entity(bean).isEmpty()) {
       return "cannot be queried, because the class is no @SupervisedEntity; remove @Indexed";
@@ -91,10 +103,10 @@ public final class IndexedFields {
     } else if (field.getName().equals("id")) {
       return "has the name by which a row refers to the entity's id; rename it, with @FormerNames";
     }
-    return IndexedField.supports(valueClass(type))
+    return IndexedForm.of(type, adapters).isPresent()
         ? null
         : "has the type " + type
-            + "; use text, a number, a boolean, an enum, a UUID, a value of java.time, or a collection of these";
+            + "; use text, a number, a boolean, an enum, a UUID, a value of java.time, a record of one such component that is not @Secret, a value that is adapted to one of these, or a collection of these";
   }
 
   public IndexSchema schema() {
@@ -104,6 +116,57 @@ public final class IndexedFields {
   /** The declared type of a field, by its position in the schema. */
   public DeclaredType type(int field) {
     return types.get(field);
+  }
+
+  public IndexedForm form(int field) {
+    return forms.get(field);
+  }
+
+  /**
+   * The elements of the indexed collections in some values of the kept fields. Equal ones count once, as far as that matters for {@link
+   * Indexed#MAX_ELEMENTS}.
+   */
+  int elements(IntFunction<@Nullable Object> values) {
+    int all = sum(values, Collection::size);
+    return all <= Indexed.MAX_ELEMENTS ? all : sum(values, each -> new HashSet<>(each).size());
+  }
+
+  private int sum(IntFunction<@Nullable Object> values, ToIntFunction<Collection<?>> size) {
+    int sum = 0;
+    for (int at : collections) {
+      sum += values.apply(at) instanceof Collection<?> each ? size.applyAsInt(each) : 0;
+    }
+    return sum;
+  }
+
+  /** Differs between releases that may {@linkplain IndexedValues#computed compute} another value for a field. */
+  public String origin(int field, Codec codec) {
+    if (field == Selection.BY_ID) {
+      return rules.migration().map(MigrationMethod::fingerprint).orElse("");
+    }
+    try {
+      IndexedField indexed = schema.fields().get(field);
+      int at = indexed.indexIn(rules.schema().root());
+      Object value = indexed.read(plain(at, initialValue(at), codec));
+      // the order of a set may differ between nodes
+      return value instanceof List<?> all
+          ? all.stream().map(IndexKeys::of).sorted().toList().toString()
+          : IndexKeys.of(value) + value;
+    } catch (MismatchException none) {
+      return "";
+    }
+  }
+
+  /** Also converts a field that only another release indexes. */
+  private @Nullable Object plain(int at, @Nullable Object value, Codec codec) {
+    Adapters adapters = new StateSerialization(codec).adapters();
+    IndexedForm form = IndexedForm.of(rules.schema().types().get(at), adapters).orElse(null);
+    if (form == null) {
+      return value;
+    }
+    return value instanceof Collection<?> all
+        ? all.stream().map(form.toPlain()).toList()
+        : form.toPlain().apply(value);
   }
 
   /**
@@ -117,8 +180,12 @@ public final class IndexedFields {
       if (wanted.migratesTo() > rules.version()) {
         throw new MismatchException("a node lacks the migration to version " + wanted.migratesTo());
       }
-      Map<Integer, @Nullable Object> decoded =
-          new StateDecoder(rules, codec).decode(state).values();
+      StateDecoder decoder = new StateDecoder(rules, codec);
+      Map<Integer, @Nullable Object> decoded = decoder.decode(state).values();
+      Set<Integer> computed = new HashSet<>();
+      if (decoder.migrates(state.version())) {
+        computed.add(Selection.BY_ID);
+      }
       @Nullable Object[] values = new Object[wanted.fields().size()];
       for (int field = 0; field < values.length; field++) {
         int at = wanted.fields().get(field).indexIn(rules.schema().root());
@@ -126,9 +193,13 @@ public final class IndexedFields {
           throw new MismatchException(
               "a node lacks the field '" + wanted.fields().get(field).name() + "'");
         }
-        values[field] = decoded.containsKey(at) ? decoded.get(at) : initialValue(at);
+        if (!decoded.containsKey(at)) {
+          computed.add(field);
+        }
+        values[field] =
+            plain(at, computed.contains(field) ? initialValue(at) : decoded.get(at), codec);
       }
-      return new IndexedValues(wanted, values);
+      return new IndexedValues(wanted, values, Set.copyOf(computed));
     } catch (MismatchException | UnreadableStateException unreadable) {
       throw QueryLog.LOG.unreadable(child, String.valueOf(unreadable.getMessage()));
     }

@@ -1,7 +1,10 @@
 package io.supervised.engine.child.state;
 
+import io.supervised.Indexed;
+import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -20,6 +23,9 @@ public final class InstanceState {
   private volatile @Nullable StateEncoder restoredEncoder;
 
   private volatile @Nullable Baseline baseline;
+
+  /** A restored state may exceed the limit, for example because its field was not indexed before. It can then change, but not grow. */
+  private volatile int maxElements = Indexed.MAX_ELEMENTS;
 
   /**
    * Lets a state keep its lower {@code stateVersion} until it changes, so that the earlier release can still read it.
@@ -46,6 +52,7 @@ public final class InstanceState {
   /** Whether a new object would behave the same, so that an idle child need not retain this one. */
   public boolean isBlank() {
     return baseline == null
+        && maxElements == Indexed.MAX_ELEMENTS
         && !encoder().carriesData()
         && root.equals(rules.schema().root());
   }
@@ -61,6 +68,14 @@ public final class InstanceState {
   /** With {@code forSections}, the result never has format 1. */
   public Snapshot take(StateOwner subject, Codec codec, boolean forSections) throws Exception {
     @Nullable Object[] values = read(subject);
+    int elements = values == null ? 0 : rules.indexed().elements(at -> values[at]);
+    if (elements > maxElements) {
+      String bean = rules.schema().bean().getName();
+      throw new SerializationException(
+          QueryLog.LOG.tooManyElements(bean, elements, Indexed.MAX_ELEMENTS),
+          bean,
+          LegacyFormat.STATE);
+    }
     Baseline before = baseline;
     Snapshot state = document(subject, values, codec);
     return before != null
@@ -110,6 +125,8 @@ public final class InstanceState {
     } catch (InvocationTargetException thrown) {
       throw StateRules.target(thrown);
     }
+    maxElements = Math.max(
+        Indexed.MAX_ELEMENTS, rules.indexed().elements(at -> rules.form().field(subject, at)));
     if (source.version() < rules.version() && !source.isNone()) {
       baseline = baseline(subject, state, decoded, codec);
     }

@@ -7,12 +7,15 @@ import io.supervised.engine.codec.json.PlainTree;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.reflect.ClassLayout;
 import io.supervised.engine.codec.tree.TreeNode;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,18 @@ record MigrationMethod(Method method) {
         ? List.of()
         : List.of("its @Migration has the wrong signature: declare it as static void "
             + method.getName() + "(int version, Map<String, Object> state)");
+  }
+
+  /** A hash of the class that declares the method. Without its class file, the result equals no other. */
+  String fingerprint() {
+    Class<?> type = method.getDeclaringClass();
+    try (InputStream file =
+        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+      return (file == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(file.readAllBytes()))
+          .toString();
+    } catch (IOException unreadable) {
+      return UUID.randomUUID().toString();
+    }
   }
 
   TreeNode apply(TreeNode root, int version, PlainTree tree) {

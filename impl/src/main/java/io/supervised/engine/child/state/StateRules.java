@@ -5,6 +5,8 @@ import io.supervised.Stateful;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.adapter.AdapterDefinition;
+import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
@@ -15,6 +17,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,7 @@ public final class StateRules {
   private final boolean checkpoints;
   private final StateEncoder plainEncoder;
   private final Optional<MigrationMethod> migration;
+  private final Adapters adapters;
   private final IndexedFields indexed;
   private final Set<String> reportedFields = ConcurrentHashMap.newKeySet();
 
@@ -48,7 +52,9 @@ public final class StateRules {
       Durability durability,
       Duration interval,
       int version,
-      boolean checkpoints) {
+      boolean checkpoints,
+      Adapters adapters) {
+    this.adapters = adapters;
     this.callbacks = callbacks;
     this.checkpoints = checkpoints;
     this.form = form;
@@ -57,7 +63,13 @@ public final class StateRules {
     this.durability = durability;
     this.interval = interval;
     this.version = version;
-    this.indexed = new IndexedFields(this);
+    this.indexed = new IndexedFields(this, adapters);
+  }
+
+  /** As below, for an application without adapters. */
+  public static Optional<StateRules> of(
+      Class<?> type, Durability durability, Duration interval, int version) {
+    return of(type, durability, interval, version, List.of());
   }
 
   /**
@@ -67,12 +79,29 @@ public final class StateRules {
    * @param version the {@code stateVersion} of the class
    */
   public static Optional<StateRules> of(
-      Class<?> type, Durability durability, Duration interval, int version) {
+      Class<?> type,
+      Durability durability,
+      Duration interval,
+      int version,
+      List<AdapterDefinition> adapters) {
     if (!hasState(type)) {
       return Optional.empty();
     }
-    return Optional.of(
-        new StateRules(formOf(type), StateCallbacks.of(type), durability, interval, version, true));
+    return Optional.of(new StateRules(
+        formOf(type),
+        StateCallbacks.of(type),
+        durability,
+        interval,
+        version,
+        true,
+        adapters(type, adapters)));
+  }
+
+  /** Tolerates two adapters for one type, which are a definition error of their own. */
+  private static Adapters adapters(Class<?> type, List<AdapterDefinition> definitions) {
+    Set<Class<?>> seen = new HashSet<>();
+    return new Adapters(
+        definitions.stream().filter(each -> seen.add(each.type())).toList(), type.getClassLoader());
   }
 
   /** Returns the rules for a bean without state, whose children commit only reminders, messages and receipts. */
@@ -83,7 +112,8 @@ public final class StateRules {
         Durability.HANDOFF,
         Duration.ZERO,
         0,
-        true);
+        true,
+        adapters(StateRules.class, List.of()));
   }
 
   public boolean isStateless() {
@@ -103,18 +133,23 @@ public final class StateRules {
 
   /** The same rules with or without a local checkpoint after each call. */
   public StateRules withCheckpoints(boolean enabled) {
-    return new StateRules(form, callbacks, durability, interval, version, enabled);
+    return new StateRules(form, callbacks, durability, interval, version, enabled, adapters);
+  }
+
+  /** As below, for an application without adapters. */
+  public static List<String> definitionErrors(Class<?> type) {
+    return definitionErrors(type, List.of());
   }
 
   /** Definition errors in the state of a class, one sentence each. */
-  public static List<String> definitionErrors(Class<?> type) {
+  public static List<String> definitionErrors(Class<?> type, List<AdapterDefinition> adapters) {
     List<String> definitionErrors = new ArrayList<>(KeepFieldsForm.definitionErrors(type));
     if (Stateful.class.isAssignableFrom(type) && !KeepFieldsForm.of(type).isEmpty()) {
       definitionErrors.add(
           "is Stateful and has fields with @Keep: the two are mutually exclusive; remove one");
     }
     definitionErrors.addAll(StateCallbacks.definitionErrors(type, hasState(type)));
-    definitionErrors.addAll(IndexedFields.definitionErrors(type));
+    definitionErrors.addAll(IndexedFields.definitionErrors(type, adapters(type, adapters)));
     definitionErrors.addAll(MigrationMethod.definitionErrors(type, hasState(type)));
     if (hasState(type)) {
       definitionErrors.addAll(formOf(type).schema().objections());

@@ -21,8 +21,30 @@ public record Condition(int field, List<Range> ranges) {
     }
 
     public boolean isSingle() {
-      return to.equals(after(from));
+      return to.length() == from.length() + 1 && to.startsWith(from) && to.endsWith("\0");
     }
+  }
+
+  /**
+   * A range of {@linkplain IndexKeys#uncut uncut} keys. Its bounds begin with {@link IndexKeys#END}, so that it includes no ordinary key. It needs
+   * holders of {@link Selection#LEVEL}.
+   */
+  public static Condition uncut(int field, String from, String to) {
+    return new Condition(field, List.of(new Range(IndexKeys.END + from, IndexKeys.END + to)));
+  }
+
+  public boolean isUncut() {
+    return ranges.size() == 1 && ranges.get(0).from().startsWith(IndexKeys.END);
+  }
+
+  /** A condition on ordinary keys that holds whenever this one does. */
+  public Condition widened() {
+    if (!isUncut()) {
+      return this;
+    }
+    String from = IndexKeys.cut(ranges.get(0).from().substring(1));
+    String to = IndexKeys.cut(ranges.get(0).to().substring(1)) + (char) 0xff;
+    return new Condition(field, List.of(new Range(from, to)));
   }
 
   /** Whether each range is a single key. */
@@ -47,7 +69,7 @@ public record Condition(int field, List<Range> ranges) {
   boolean holdsFor(IndexedValues values) {
     String sole = values.soleKey(field);
     if (sole != null) {
-      return includes(sole);
+      return includes(isUncut() ? IndexKeys.END + IndexKeys.uncut(values.value(field)) : sole);
     }
     for (String key : values.keys(field)) {
       if (includes(key)) {

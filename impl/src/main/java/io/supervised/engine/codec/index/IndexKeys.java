@@ -46,11 +46,17 @@ public final class IndexKeys {
 
   /** Enums are given as their names. All integers and decimals share one encoding. */
   public static String of(@Nullable Object value) {
-    if (value == null) {
-      return NULL;
-    }
-    String key = LOWEST + payload(value);
-    return isOrdered(key) ? key : key.substring(0, ORDERED_LENGTH) + hash(key, HASH_BYTES);
+    String key = uncut(value);
+    return isOrdered(key) ? key : cut(key) + hash(key, HASH_BYTES);
+  }
+
+  /** As {@link #of}, but of any length. */
+  public static String uncut(@Nullable Object value) {
+    return value == null ? NULL : LOWEST + payload(value);
+  }
+
+  static String cut(String key) {
+    return isOrdered(key) ? key : key.substring(0, ORDERED_LENGTH);
   }
 
   /** Whether a key compares exactly with all others. */

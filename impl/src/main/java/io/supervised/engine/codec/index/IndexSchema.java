@@ -7,6 +7,7 @@ import io.supervised.engine.codec.tree.TreeNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public record IndexSchema(List<IndexedField> fields, int migratesTo) {
         }
         stored[field] = root.values()[at];
       }
-      return Optional.of(new IndexedValues(this, stored));
+      return Optional.of(new IndexedValues(this, stored, Set.of()));
     } catch (IOException | MismatchException leftToTheDecoder) {
       return Optional.empty();
     }

@@ -47,6 +47,9 @@ public record IndexedField(
 
   public static final String ENUM = "enum";
 
+  /** The most records and adapters that can enclose a value. */
+  public static final int MAX_NESTING = 8;
+
   private static final Map<String, Class<?>> TYPES = Stream.<Class<?>>of(
           String.class,
           Character.class,
@@ -119,7 +122,22 @@ public record IndexedField(
     return all.stream().map(this::element).toList();
   }
 
-  private @Nullable Object element(@Nullable Object stored) {
+  /** The value within adapted values and records with one component. */
+  private static @Nullable Object content(@Nullable Object stored) {
+    Object inner = TreeNode.unwrap(stored);
+    for (int depth = 0;
+        depth < MAX_NESTING
+            && inner instanceof TreeNode node
+            && node.kind() == NodeKind.OBJECT
+            && node.values().length == 1;
+        depth++) {
+      inner = TreeNode.unwrap(node.values()[0]);
+    }
+    return inner;
+  }
+
+  private @Nullable Object element(@Nullable Object wrapped) {
+    Object stored = content(wrapped);
     if (stored == null) {
       return null;
     } else if (isEnum() && stored instanceof Enum<?> constant) {

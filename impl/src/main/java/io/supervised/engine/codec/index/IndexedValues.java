@@ -3,6 +3,7 @@ package io.supervised.engine.codec.index;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,11 @@ public final class IndexedValues {
   /** The keys of the collections. */
   private final Map<Integer, List<String>> otherKeys;
 
-  /** Takes what {@link IndexedField#read} accepts. */
-  public IndexedValues(IndexSchema schema, @Nullable Object[] stored) {
-    this(schema, at -> schema.fields().get(at).read(stored[at]));
+  private final Set<Integer> computed;
+
+  /** Takes what {@link IndexedField#read} accepts, and the result of {@link #computed}. */
+  public IndexedValues(IndexSchema schema, @Nullable Object[] stored, Set<Integer> computed) {
+    this(schema, at -> schema.fields().get(at).read(stored[at]), computed);
     for (int at = 0; at < soleKeys.length; at++) {
       // All entities share these few keys, so that a scan finds them in the CPU's cache.
       if (soleKeys[at] != null
@@ -30,6 +33,12 @@ public final class IndexedValues {
 
   /** Takes what {@link #value} returns, and asks for each field once, in their order. */
   public IndexedValues(IndexSchema schema, IntFunction<@Nullable Object> valueOfField) {
+    this(schema, valueOfField, Set.of());
+  }
+
+  private IndexedValues(
+      IndexSchema schema, IntFunction<@Nullable Object> valueOfField, Set<Integer> computed) {
+    this.computed = computed;
     values = new Object[schema.fields().size()];
     soleKeys = new String[values.length];
     Map<Integer, List<String>> ofCollections = Map.of();
@@ -43,6 +52,11 @@ public final class IndexedValues {
       }
     }
     otherKeys = ofCollections;
+  }
+
+  /** The fields that have their initial value because the state lacks them, and {@link Selection#BY_ID} if a migration has run. */
+  public Set<Integer> computed() {
+    return computed;
   }
 
   public @Nullable Object value(int field) {

@@ -39,7 +39,7 @@ public interface QueryLog extends BasicLogger {
   @Message(
       id = 7704,
       value =
-          "The cursor does not belong to a query with this order. Pass QueryPage.next() of the previous page, or null")
+          "The cursor is damaged, is of another entity type or order, or a release has changed that order. Pass QueryPage.next() of the previous page, or null to begin again")
   IllegalArgumentException invalidCursor();
 
   @Message(id = 7705, value = "The component '%s' of the row %s does not fit. Declare it as %s")
@@ -115,4 +115,42 @@ public interface QueryLog extends BasicLogger {
       value =
           "Cannot write the summaries of the entities '%s': %s. Their queries are slower until a retry succeeds. Check the grants on the tables supervised_entry and supervised_index")
   void summariesNotWritten(String prefix, String reason);
+
+  @Message(
+      id = 7721,
+      value =
+          "The index of the entities '%s' is being compared with their states, after the start of the node or a disagreement. Repeat the query later")
+  StateUnavailableException indexUnchecked(String prefix);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7722,
+      value =
+          "Table supervised_index disagreed with %d states, which this node has indexed again (%d since its start). Check whether a table was edited, or the result of a @Migration has changed")
+  void statesIndexedAgain(int states, long total);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7723,
+      value =
+          "The tables supervised_entry and supervised_index are of different times, as after the restore of one. The nodes build all indexes again. Repeat the queries that fail meanwhile")
+  void tablesDisagree();
+
+  @Message(
+      id = 7724,
+      value =
+          "The indexed collections of %s would have %d distinct elements, but the limit is %d. Remove elements, or make them entities that refer to this one by an indexed field")
+  String tooManyElements(String bean, int elements, int limit);
+
+  @Message(
+      id = 7725,
+      value =
+          "The indexed field '%s' has more than %d values in the matching entities, which is the limit of countBy. Add a condition, or read the values in pages")
+  IllegalStateException tooManyGroups(String field, int limit);
+
+  @Message(
+      id = 7726,
+      value =
+          "Cannot add up the indexed field '%s', because it is %s in entity '%s'. Exclude that value with a condition")
+  ArithmeticException notFinite(String field, Object value, String id);
 }

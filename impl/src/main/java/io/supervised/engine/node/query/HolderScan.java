@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the holders of all segments for their part of a result, several at a time. Once it has enough matches, it asks the remaining segments only
@@ -32,31 +33,39 @@ import java.util.concurrent.TimeoutException;
 final class HolderScan {
   private static final int CONCURRENT_SEGMENTS = 16;
 
+  /** For an aggregate, a segment sends its matches in portions, by their ids. */
+  private static final int PORTION = 2_048;
+
   private final Selection selection;
+  private final @Nullable Aggregate aggregate;
   private final RegistrarClient registrars;
   private final TreeMap<Position, Match> first;
+  private final Deque<Request> asked = new ArrayDeque<>();
+  private long end;
   private long count;
 
   /** Begins at one for a page, because each segment that is asked before the first reply may send a whole page. */
   private int concurrency;
 
-  HolderScan(Selection selection, RegistrarClient registrars) {
+  private record Request(int segment, Window window, Future<SegmentMatches> reply) {}
+
+  HolderScan(Selection selection, @Nullable Aggregate aggregate, RegistrarClient registrars) {
     this.selection = selection;
+    this.aggregate = aggregate;
     this.registrars = registrars;
-    this.first = new TreeMap<>(selection.order()::compare);
+    this.first = new TreeMap<>(selection::compare);
     this.concurrency = selection.window().limit() == 0 ? CONCURRENT_SEGMENTS : 1;
   }
 
   /** Blocks, at most until the deadline. */
   SegmentMatches run(int segments, Duration deadline) {
-    long end = System.nanoTime() + CallOptions.nanos(deadline);
-    Deque<Future<SegmentMatches>> asked = new ArrayDeque<>();
+    end = System.nanoTime() + CallOptions.nanos(deadline);
     try {
       for (int segment = 0; segment < segments || !asked.isEmpty(); ) {
         if (segment < segments && asked.size() < concurrency) {
-          asked.add(ask(segment++, Duration.ofNanos(end - System.nanoTime())));
+          ask(segment++, nextWindow());
         } else {
-          add(asked.remove().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));
+          await(asked.remove());
         }
       }
       return SegmentMatches.of(List.copyOf(first.values()), count);
@@ -71,29 +80,56 @@ final class HolderScan {
     }
   }
 
-  private Future<SegmentMatches> ask(int segment, Duration left) {
-    Window window = selection.window();
-    Selection request = first.isEmpty() || first.size() < window.limit()
-        ? selection
-        : selection.within(new Window(window.after(), first.lastKey(), window.limit()));
-    return registrars
-        .within(left)
+  private Window nextWindow() {
+    Window window = aggregate == null ? selection.window() : new Window(null, null, PORTION);
+    return first.isEmpty() || first.size() < window.limit()
+        ? window
+        : new Window(window.after(), first.lastKey(), window.limit());
+  }
+
+  private void ask(int segment, Window window) {
+    Selection request = selection.within(window);
+    Future<SegmentMatches> reply = registrars
+        .within(Duration.ofNanos(end - System.nanoTime()))
         .send(new RegistrarCommand<>(
             "The query of segment " + segment,
             RegistrarNames.of(segment),
             registrar -> registrar.select(request),
             matches -> ChildOperations.isUnsettled(matches.reply())));
+    asked.add(new Request(segment, window, reply));
   }
 
-  private void add(SegmentMatches matches) {
+  private void await(Request request)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    Window window = request.window();
+    try {
+      add(request, request.reply().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));
+    } catch (ExecutionException failed) {
+      if (aggregate == null
+          || window.limit() == 1
+          || !(failed.getCause() instanceof SerializationException)) {
+        throw failed;
+      }
+      ask(request.segment(), new Window(window.after(), null, Math.max(1, window.limit() / 8)));
+    }
+  }
+
+  private void add(Request request, SegmentMatches matches) {
+    List<Match> found = matches.first();
     if (matches.reply().kind() == Kind.CONFLICT) {
       throw new StateUnavailableException(matches.reply().detail());
+    } else if (aggregate != null) {
+      found.forEach(aggregate::add);
+      if (matches.count() > found.size()) {
+        Position last = found.get(found.size() - 1).position();
+        ask(request.segment(), new Window(last, null, request.window().limit()));
+      }
+      return;
     }
     count += matches.count();
-    concurrency = matches.first().isEmpty()
-        ? CONCURRENT_SEGMENTS
-        : Math.min(concurrency + 1, CONCURRENT_SEGMENTS);
-    matches.first().forEach(match -> first.put(match.position(), match));
+    concurrency =
+        found.isEmpty() ? CONCURRENT_SEGMENTS : Math.min(concurrency + 1, CONCURRENT_SEGMENTS);
+    found.forEach(match -> first.put(match.position(), match));
     while (first.size() > selection.window().limit()) {
       first.pollLastEntry();
     }

@@ -80,6 +80,11 @@ public final class IndexedTypes {
     }
 
     @Override
+    public String origin(int field) {
+      return fields.origin(field, codec);
+    }
+
+    @Override
     public String id(String name) {
       return EntityType.idAfter(prefix, name);
     }

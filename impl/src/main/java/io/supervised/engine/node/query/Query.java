@@ -1,11 +1,7 @@
 package io.supervised.engine.node.query;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.supervised.EntityQuery;
 import io.supervised.QueryPage;
-import io.supervised.engine.base.wire.WireInput;
-import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.index.Condition;
 import io.supervised.engine.codec.index.Match;
 import io.supervised.engine.codec.index.Match.Position;
@@ -13,12 +9,12 @@ import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.index.Selection.Order;
 import io.supervised.engine.codec.index.Selection.Window;
-import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -56,6 +52,23 @@ public final class Query implements EntityQuery {
   @Override
   public Query equalTo(String field, @Nullable Object value) {
     return and(field(field, "equalTo").oneOf(Collections.singleton(value)));
+  }
+
+  @Override
+  public Query notEqualTo(String field, @Nullable Object value) {
+    return and(field(field, "notEqualTo").otherThan(value));
+  }
+
+  @Override
+  public Query atLeast(String field, Object value) {
+    QueryField target = field(field, "atLeast");
+    return and(target.range(target.required(value), null, true));
+  }
+
+  @Override
+  public Query atMost(String field, Object value) {
+    QueryField target = field(field, "atMost");
+    return and(target.range(null, target.required(value), true));
   }
 
   @Override
@@ -107,15 +120,17 @@ public final class Query implements EntityQuery {
 
   private Query ordered(QueryField field, boolean descending) {
     if (order.field() != Selection.BY_ID) {
-      throw QueryLog.LOG.alreadyOrdered(orderName());
+      throw QueryLog.LOG.alreadyOrdered(cursors().name());
     }
     return new Query(source, conditions, new Order(field.position(), descending));
   }
 
-  private String orderName() {
-    return order.field() == Selection.BY_ID
-        ? "id"
-        : source.fields().schema().fields().get(order.field()).name();
+  private @Nullable QueryField orderField() {
+    return order.field() == Selection.BY_ID ? null : QueryField.at(order.field(), source);
+  }
+
+  private CursorFormat cursors() {
+    return new CursorFormat(source, orderField(), order.descending());
   }
 
   @Override
@@ -129,7 +144,7 @@ public final class Query implements EntityQuery {
     if (limit < 1 || limit > MAX_SIZE) {
       throw QueryLog.LOG.outOfRange("page size", limit, 1, MAX_SIZE);
     }
-    List<Match> found = first(columns, cursor == null ? null : position(cursor), limit + 1);
+    List<Match> found = first(columns, cursor == null ? null : cursors().read(cursor), limit + 1);
     List<R> rows = new ArrayList<>();
     for (Match match : found.subList(0, Math.min(limit, found.size()))) {
       rows.add(row.apply(match));
@@ -137,7 +152,7 @@ public final class Query implements EntityQuery {
     return new QueryPage<>(
         rows,
         found.size() > limit
-            ? Optional.of(cursor(found.get(limit - 1).position()))
+            ? Optional.of(cursors().write(found.get(limit - 1).position()))
             : Optional.empty());
   }
 
@@ -155,57 +170,33 @@ public final class Query implements EntityQuery {
 
   @Override
   public long count() {
-    return source
-        .select(conditions, Order.DEFAULT, List.of(), new Window(null, null, 0))
-        .count();
+    return source.select(conditions, Order.DEFAULT, List.of(), Window.ALL, null).count();
   }
 
-  /** The keys of an enum are not in the order of its declaration, so each constant is selected in turn. */
+  @Override
+  public BigDecimal sum(String field) {
+    return aggregate(field(field, "sum"), new Aggregate.Sum(field)).result();
+  }
+
+  @Override
+  public Map<Object, Long> countBy(String field) {
+    QueryField target = QueryField.named(field, source);
+    return aggregate(target, new Aggregate.Groups(target)).result();
+  }
+
+  private <A extends Aggregate> A aggregate(QueryField field, A aggregate) {
+    var unused =
+        source.select(conditions, Order.DEFAULT, List.of(field.position()), Window.ALL, aggregate);
+    return aggregate;
+  }
+
   private List<Match> first(List<Integer> columns, @Nullable Position after, int limit) {
-    if (order.field() == Selection.BY_ID
-        || !QueryField.named(orderName(), source).field().isEnum()) {
-      return source
-          .select(conditions, order, columns, new Window(after, null, limit))
-          .first();
-    }
-    List<Condition> parts =
-        new ArrayList<>(QueryField.named(orderName(), source).inDeclaredOrder());
-    if (order.descending()) {
-      Collections.reverse(
-          parts.subList(0, parts.size() - 1)); // the last part is slow, and nearly always empty
-    }
-    List<Match> found = new ArrayList<>();
-    Position from = after;
-    for (Condition part : parts) {
-      if (found.size() < limit && (from == null || part.includes(from.key()))) {
-        found.addAll(source
-            .select(
-                and(part).conditions, order, columns, new Window(from, null, limit - found.size()))
-            .first());
-        from = null;
-      }
-    }
-    return found;
-  }
-
-  private String cursor(Position position) {
-    WireOutput out = new WireOutput();
-    out.writeUTF(orderName());
-    out.writeBoolean(order.descending());
-    out.writeBytes(position.key().getBytes(ISO_8859_1));
-    out.writeUTF(position.id());
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(out.toByteArray());
-  }
-
-  private Position position(String cursor) {
-    try {
-      WireInput in = new WireInput(Base64.getUrlDecoder().decode(cursor));
-      if (in.readUTF().equals(orderName()) && in.readBoolean() == order.descending()) {
-        return new Position(new String(in.readBytes(), ISO_8859_1), in.readUTF());
-      }
-    } catch (IOException | IllegalArgumentException malformed) {
-      // reported below
-    }
-    throw QueryLog.LOG.invalidCursor();
+    QueryField field = orderField();
+    Query query = field != null && field.field().isEnum()
+        ? and(field.inDeclaredOrder(order.descending()))
+        : this;
+    return source
+        .select(query.conditions, order, columns, new Window(after, null, limit), null)
+        .first();
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the selections of one entity type. Thread-safe.
@@ -27,12 +28,16 @@ public record QuerySource(
     return bean.state().orElseThrow().indexed();
   }
 
-  /** Blocks. */
+  /** Blocks. An aggregate receives each match, and needs {@link Window#ALL} and the order by id. */
   SegmentMatches select(
-      List<Condition> conditions, Order order, List<Integer> columns, Window window) {
+      List<Condition> conditions,
+      Order order,
+      List<Integer> columns,
+      Window window,
+      @Nullable Aggregate aggregate) {
     BlockingGuard.check("query");
     Selection selection = new Selection(
         prefix, BeanNames.all(bean), fields().schema(), conditions, order, columns, window);
-    return runner.get().run(selection, deadline);
+    return runner.get().run(selection, aggregate, deadline);
   }
 }

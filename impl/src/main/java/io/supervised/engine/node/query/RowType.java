@@ -1,6 +1,6 @@
 package io.supervised.engine.node.query;
 
-import io.supervised.engine.child.state.IndexedFields;
+import io.supervised.engine.child.state.IndexedForm;
 import io.supervised.engine.codec.index.Match;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.mapping.DeclaredType;
@@ -55,23 +55,24 @@ final class RowType<R> {
   private void add(RecordComponent component, QueryField column) {
     DeclaredType declared = DeclaredType.of(component.getDeclaringRecord())
         .typeIn(component.getAccessor(), component.getGenericType());
+    Class<?> wanted = IndexedForm.elementOf(declared).boxed();
     boolean collection = column.field().collection();
     if (collection != List.of(List.class, Set.class, Collection.class).contains(declared.raw())
-        || IndexedFields.valueClass(declared) != column.valueClass()) {
+        || (wanted != column.form().declared() && wanted != column.form().plain())) {
       throw QueryLog.LOG.wrongComponent(
           component.getName(),
           component.getDeclaringRecord().getName(),
           (collection ? "a List, Set or Collection of " : "")
-              + column.valueClass().getName());
+              + column.form().declared().getName());
     }
     columns.add(column.position());
     components.add(match -> {
       Object value = match.values().get(component.getName());
       if (value == null || !collection) {
-        return value == null ? null : column.fromStored(value);
+        return column.fromStored(value, wanted);
       }
       List<?> elements = ((List<?>) value)
-          .stream().map(each -> each == null ? null : column.fromStored(each)).toList();
+          .stream().map(each -> column.fromStored(each, wanted)).toList();
       return declared.raw() == Set.class ? new LinkedHashSet<>(elements) : elements;
     });
   }
@@ -88,14 +89,14 @@ final class RowType<R> {
         arguments[at] = components.get(at).apply(match);
       }
       return constructor.newInstance(arguments);
-    } catch (ReflectiveOperationException | IllegalArgumentException refused) {
+    } catch (ReflectiveOperationException | RuntimeException refused) {
       Throwable cause = Objects.requireNonNullElse(refused.getCause(), refused);
       throw QueryLog.LOG.rowRefused(
           constructor.getName(),
           match.position().id(),
           refused instanceof InvocationTargetException
               ? "its constructor threw " + cause.getClass().getName()
-              : "a primitive component would be null, or an enum lacks a constant",
+              : "a primitive component would be null, an enum lacks a constant, or a record or an adapter refuses a value",
           cause);
     }
   }

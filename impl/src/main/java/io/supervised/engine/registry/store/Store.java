@@ -218,6 +218,8 @@ public final class Store {
           table.migrateIfDue(responsible);
           index.ifPresent(values -> values.buildIfDue(buildsIndex));
         }));
+    index.ifPresent(values ->
+        requireNonNull(writer, "not started").everyTick(() -> values.installIfDue(buildsIndex)));
   }
 
   /** The loss that {@link #acceptLoss} would accept. Blocks. */
@@ -262,6 +264,7 @@ public final class Store {
         registry,
         clock,
         writes);
+    index.ifPresent(values -> created.includeDerived(values::termBytes));
     writer = created;
     created.start(eviction::catchUp);
   }

@@ -29,6 +29,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ final class StoreWriter implements CommitTargets.Storage {
   /** Extends a tick to the second at which the backend is checked, while nothing is written. */
   private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000 - TICK_MILLIS);
 
-  private static final int PERIODIC_TASKS = 6;
+  private static final int PERIODIC_TASKS = 7;
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
   private static final int AVERAGED_BATCHES = 8;
@@ -127,6 +128,11 @@ final class StoreWriter implements CommitTargets.Storage {
     });
     follow();
     backlog.awaitCatchUp();
+  }
+
+  /** As {@link WriteBacklog#includeDerived}. */
+  void includeDerived(ToIntFunction<EntryChange> bytes) {
+    backlog.includeDerived(bytes);
   }
 
   /** Keeps the backend synchronized from now on. */

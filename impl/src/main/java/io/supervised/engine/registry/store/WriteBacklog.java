@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,13 @@ final class WriteBacklog {
 
   /** The number of queued keys below which a new one need not wake the writer. */
   private int wanted;
+
+  private ToIntFunction<EntryChange> derivedBytes = change -> 0;
+
+  /** Makes the size of a batch include an estimate of what the backend derives from each change. */
+  synchronized void includeDerived(ToIntFunction<EntryChange> bytes) {
+    derivedBytes = bytes;
+  }
 
   /** Marks a key dirty without waiting for it. */
   synchronized void add(EntryChange change) {
@@ -120,7 +128,7 @@ final class WriteBacklog {
           batch.put(child, decision.change());
         }
         batch.put(change.key(), change);
-        bytes += change.entry().length;
+        bytes += change.entry().length + derivedBytes.applyAsInt(change);
       }
     }
     return List.copyOf(batch.values());

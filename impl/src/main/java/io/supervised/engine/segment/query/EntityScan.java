@@ -11,6 +11,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.entity.StoredEntities;
 import io.supervised.engine.segment.entity.StoredEntities.Entity;
@@ -63,7 +64,7 @@ public final class EntityScan {
     List<Entity> entities = reader.archiveOf(segment).isPresent()
         ? withArchive(selection)
         : registry.guard().read(segment, () -> inGrid(selection));
-    TreeMap<Position, Entity> first = new TreeMap<>(selection.order()::compare);
+    TreeMap<Position, Entity> first = new TreeMap<>(selection::compare);
     int limit = selection.window().limit();
     long count = 0;
     for (Entity entity : entities) {
@@ -72,7 +73,7 @@ public final class EntityScan {
         count++;
         if (first.size() < limit) {
           first.put(position, entity);
-        } else if (limit > 0 && selection.order().compare(position, first.lastKey()) < 0) {
+        } else if (limit > 0 && selection.compare(position, first.lastKey()) < 0) {
           first.put(position, entity);
           first.pollLastEntry();
         }
@@ -160,9 +161,17 @@ public final class EntityScan {
   }
 
   private @Nullable Entity read(Selection selection, String key, ChildEntry entry) {
-    return entry.storedSpec().isEmpty() && !entry.isUnreadable()
-        ? null
-        : stored.read(selection, key, entry, registry.readState(key, Consistency.ACKNOWLEDGED));
+    if (entry.storedSpec().isEmpty() && !entry.isUnreadable()) {
+      return null;
+    }
+    Optional<ChildEntry> state = registry.readState(key, Consistency.ACKNOWLEDGED);
+    if (state.isEmpty()
+        && entry.isPassivated()
+        && entry.history().entity().hasState()
+        && reader.archiveOf(segment).isPresent()) {
+      throw RegistryLog.LOG.stateRowMissing(RegistryKey.name(key));
+    }
+    return stored.read(selection, key, entry, state);
   }
 
   /** Finds an entity wherever it is. Reads the entry again after the state, because the segment that an entity leaves deletes its state. */

@@ -34,6 +34,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -70,6 +73,8 @@ class QueriesTest {
           "-100", "-1.5", "-1.50", "-1.05", "-1", "0", "0.00", "1E-30", "2", "10", "1E+3")
       .map(BigDecimal::new)
       .toList();
+
+  private static final int PAGES = 15;
 
   private final AtomicInteger activations = new AtomicInteger();
   private final Map<String, Values> model = new TreeMap<>();
@@ -221,11 +226,14 @@ class QueriesTest {
       int before = activations.get();
       settling.run();
       compareConditions(all);
+      compareAggregates(all);
       halfway.run();
       compareOrders(List.of(items.query(), all));
       settling.run();
       compareOrders(List.of(items.query(), all));
       assertThat(activations).hasValue(before);
+      pageWhileValuesChange(items, all);
+      QueryCluster.awaitPassivation(a);
 
       Clock later = Clock.offset(Clock.systemUTC(), QueryCluster.EXPIRY.plusDays(4));
       Stream.of(a, b).forEach(node -> DeliveryControl.probe(node).orElseThrow().useClock(later));
@@ -271,6 +279,7 @@ class QueriesTest {
   private void compareConditions(EntityQuery all) {
     for (String text : TEXTS) {
       assertSelects(all.equalTo("text", text), each -> Objects.equals(each.text(), text));
+      assertSelects(all.notEqualTo("text", text), each -> !Objects.equals(each.text(), text));
       if (text != null && text.length() < EntityQuery.MAX_ORDERED_BYTES) {
         assertSelects(
             all.startsWith("text", text),
@@ -292,7 +301,71 @@ class QueriesTest {
         all.in("size", Size.LARGE, null), each -> each.size() == null || each.size() == Size.LARGE);
     assertSelects(all.in("size", List.of()), each -> false);
     assertSelects(
+        all.notEqualTo("size", Size.MEDIUM).atLeast("amount", -1.5).atMost("amount", 2),
+        each -> each.size() != Size.MEDIUM
+            && each.amount().doubleValue() >= -1.5
+            && each.amount().doubleValue() <= 2);
+    assertSelects(
+        all.atLeast("size", Size.MEDIUM).atMost("size", Size.MEDIUM),
+        each -> each.size() == Size.MEDIUM);
+    assertSelects(
         all.contains("tags", "red"), each -> each.tags() != null && each.tags().contains("red"));
+  }
+
+  private void compareAggregates(EntityQuery all) {
+    assertThat(all.atLeast("number", 0).sum("amount"))
+        .isEqualTo(model.values().stream()
+            .filter(each -> each.number() >= 0)
+            .map(Values::amount)
+            .reduce(BigDecimal.ZERO, BigDecimal::add));
+    Map<Size, Long> sizes = new TreeMap<>(Comparator.nullsFirst(Comparator.<Size>naturalOrder()));
+    Map<BigDecimal, Long> amounts = new TreeMap<>();
+    Map<String, Long> tags =
+        new TreeMap<>(Comparator.nullsFirst(Comparator.<String>naturalOrder()));
+    for (Values each : model.values()) {
+      sizes.merge(each.size(), 1L, Long::sum);
+      amounts.merge(each.amount(), 1L, Long::sum);
+      Stream.ofNullable(each.tags())
+          .flatMap(List::stream)
+          .distinct()
+          .forEach(tag -> tags.merge(tag, 1L, Long::sum));
+    }
+    assertThat(all.countBy("size")).containsExactlyEntriesOf(sizes);
+    assertThat(all.countBy("amount")).containsExactlyEntriesOf(amounts);
+    assertThat(all.countBy("tags")).containsExactlyEntriesOf(tags);
+  }
+
+  /** Each page waits for a change, and overlaps the next ones. */
+  private void pageWhileValuesChange(Entities<Item> items, EntityQuery all) {
+    List<String> ids = List.copyOf(model.keySet());
+    AtomicBoolean paging = new AtomicBoolean(true);
+    Semaphore changes = new Semaphore(0);
+    CompletableFuture<Void> writer = CompletableFuture.runAsync(
+        () -> {
+          try {
+            while (paging.get()) {
+              String id = pick(ids);
+              items
+                  .get(id)
+                  .set(new Values(id, "", BigDecimal.ONE, pick(List.of(Size.values())), 0, null));
+              changes.release();
+            }
+          } finally {
+            changes.release(PAGES);
+          }
+        },
+        task -> new Thread(task).start());
+    try {
+      for (int page = 0; page < PAGES; page++) {
+        changes.acquireUninterruptibly();
+        assertThat(all.orderBy("size").page(Values.class, null, 100).rows())
+            .extracting(Values::id)
+            .containsExactlyInAnyOrderElementsOf(ids);
+      }
+    } finally {
+      paging.set(false);
+      writer.join();
+    }
   }
 
   private void compareOrders(List<EntityQuery> onEachNode) {
@@ -348,6 +421,7 @@ class QueriesTest {
           .hasMessageContaining("SUPV07701");
       assertThatThrownBy(() -> all.equalTo("tags", "red")).hasMessageContaining("SUPV07702");
       assertThatThrownBy(() -> all.startsWith("number", "1")).hasMessageContaining("SUPV07702");
+      assertThatThrownBy(() -> all.sum("text")).hasMessageContaining("SUPV07702");
       assertThatThrownBy(() -> all.page(Values.class, null, 0)).hasMessageContaining("SUPV07703");
       for (String cursor : List.of("", "?", "AAJpZAB_____", "AAJpZAD_____")) {
         assertThatThrownBy(() -> all.page(Values.class, cursor, 1))
@@ -382,6 +456,27 @@ class QueriesTest {
     String id;
   }
 
+  record Pair(int left, int right) {}
+
+  record Password(@Secret String text) {}
+
+  record Endless(Endless next) {}
+
+  @SupervisedEntity
+  static class MisdeclaredRecords {
+    @Keep
+    @Indexed
+    Pair pair;
+
+    @Keep
+    @Indexed
+    Password password;
+
+    @Keep
+    @Indexed
+    Endless endless;
+  }
+
   static class NoEntity {
     @Keep
     @Indexed
@@ -394,6 +489,9 @@ class QueriesTest {
     assertThat(StateRules.definitionErrors(Misdeclared.class))
         .filteredOn(error -> error.contains("@Indexed"))
         .hasSize(4);
+    assertThat(StateRules.definitionErrors(MisdeclaredRecords.class))
+        .filteredOn(error -> error.contains("@Indexed"))
+        .hasSize(3);
     assertThat(StateRules.definitionErrors(NoEntity.class)).hasSize(1);
   }
 }

@@ -15,13 +15,17 @@ import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.codec.adapter.AdapterDefinition;
+import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.spi.ValueAdapter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** Nodes with one entity type, {@code item}, whose class may differ between them. */
@@ -42,10 +47,16 @@ final class QueryCluster implements AutoCloseable {
   private final TestNodes nodes;
   private final UnaryOperator<ClusterOptions> options;
   private final int adminPort = TestPorts.draw();
+  private UnaryOperator<Configuration> settings = usual -> usual;
 
   QueryCluster(String name, UnaryOperator<ClusterOptions> options) {
     this.nodes = new TestNodes(name);
     this.options = options;
+  }
+
+  QueryCluster with(UnaryOperator<Configuration> other) {
+    settings = other;
+    return this;
   }
 
   static QueryCluster strict(String name, DataSource database) {
@@ -56,7 +67,13 @@ final class QueryCluster implements AutoCloseable {
                 .with(new FailurePolicy(true, TestTimeouts.SOON))));
   }
 
-  <T> ClusterSupervisor start(String name, Class<T> type, Function<ChildContext, T> instances) {
+  <T> ClusterSupervisor start(
+      String name,
+      Class<T> type,
+      Function<ChildContext, T> instances,
+      ValueAdapter<?, ?>... adapting) {
+    List<AdapterDefinition> adapters =
+        Stream.of(adapting).map(AdapterRules::define).toList();
     EntityType entity = EntityType.of(type).orElseThrow();
     OnDemand demand = new OnDemand(
         entity.names(),
@@ -67,9 +84,9 @@ final class QueryCluster implements AutoCloseable {
         Optional.of(EXPIRY));
     int version = type.getAnnotation(SupervisedEntity.class).stateVersion();
     ClusterOptions usual = nodes.options();
+    Configuration base = settings.apply(nodes.configuration());
     return nodes.start(
-        nodes
-            .configuration()
+        base.with(base.calls().withAdapters(adapters))
             .in(options.apply(new ClusterOptions(
                 usual.name(), usual.discovery(), SEGMENTS, false, usual.startTimeout())))
             .with(new AdminOptions(adminPort, "127.0.0.1", Optional.of(BackupCluster.TOKEN), true))
@@ -82,7 +99,7 @@ final class QueryCluster implements AutoCloseable {
                 false,
                 context -> InstanceFactory.of(() -> instances.apply(context)).create(context))
             .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
-            .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version)
+            .withState(StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version, adapters)
                 .orElseThrow()));
   }
 
@@ -108,6 +125,12 @@ final class QueryCluster implements AutoCloseable {
                     database,
                     "SELECT COUNT(*) FROM supervised_entry WHERE status = 1 AND type_hash IS NOT NULL AND summary_tag IS NULL")
                 == 0);
+  }
+
+  /** Waits until the index table differs from its copy {@code dump} in the seal. */
+  static void awaitNextSeal(DataSource database) {
+    String same = "SELECT COUNT(*) FROM dump JOIN supervised_entry ON newness = state_id";
+    await().atMost(TestTimeouts.SOON).until(() -> number(database, same) == 0);
   }
 
   static long number(DataSource database, String query) throws SQLException {

@@ -98,6 +98,21 @@ class SummariesTest {
     }
   }
 
+  @SupervisedEntity(name = "item")
+  static class Repriced {
+    @Keep
+    @Indexed
+    String colour = "red";
+
+    @Keep
+    @Indexed
+    int size;
+
+    @Keep
+    @Indexed
+    BigDecimal price = new BigDecimal("2");
+  }
+
   @SupervisedEntity(name = "other")
   static class Other {
     @Keep
@@ -285,6 +300,61 @@ class SummariesTest {
     } finally {
       log.close();
     }
+  }
+
+  @Test
+  void a_dump_does_not_delay_the_first_index() throws SQLException {
+    release(Unindexed.class, Unindexed::new, (node, items) -> items.get(0).paint("blue"));
+    try (Connection dump = server.source().getConnection()) {
+      dump.setAutoCommit(false);
+      dump.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      try (Statement statement = dump.createStatement()) {
+        statement.execute("SELECT COUNT(*) FROM supervised_entry");
+      }
+      String terms = "SELECT COUNT(*) FROM supervised_index WHERE entry_id <> '-'";
+      release(BySize.class, BySize::new, (node, items) -> {
+        await().atMost(TestTimeouts.SOON).until(() -> QueryCluster.number(database, terms) == 2);
+        dump.rollback();
+      });
+    }
+  }
+
+  @Test
+  void neither_a_new_initial_value_nor_a_restored_index_table_revives_a_summary()
+      throws SQLException {
+    release(BySize.class, BySize::new, (node, items) -> {
+      IntStream.range(0, 3).forEach(id -> items.get(id).resize(id));
+      QueryCluster.awaitPassivation(node);
+    });
+    release(Item.class, Item::new, (node, items) -> {
+      assertThat(items.query().sum("price")).isEqualTo("4.5");
+      settle(node);
+    });
+    release(Repriced.class, Repriced::new, (node, items) -> {
+      assertThat(items.query().sum("price")).isEqualTo("6");
+      settle(node);
+
+      execute("CREATE TABLE dump AS SELECT * FROM supervised_index");
+      items.delete(0);
+      QueryCluster.awaitNextSeal(database);
+      execute(
+          "BEGIN; LOCK supervised_index; DELETE FROM supervised_index; INSERT INTO supervised_index SELECT * FROM dump; COMMIT");
+
+      assertThat(items.query().ids()).containsExactly("1", "2");
+    });
+  }
+
+  @Test
+  void a_large_collection_follows_each_change() throws SQLException {
+    release(LargeValuesTest.Channel.class, LargeValuesTest.Channel::new, (node, channels) -> {
+      channels.get(1).replace(0, 1_000);
+      channels.get(1).replace(1, 1_001);
+
+      assertThat(channels.query().contains("members", 1_000).ids()).containsExactly("1");
+      assertThat(QueryCluster.number(
+              database, "SELECT COUNT(*) FROM supervised_index WHERE entry_id <> '-'"))
+          .isEqualTo(1_002); // with the id and the text
+    });
   }
 
   @Test

@@ -16,6 +16,18 @@ import org.junit.jupiter.api.Test;
 class WriteBacklogTest {
   private final WriteBacklog backlog = new WriteBacklog();
 
+  @Test
+  void what_the_backend_derives_from_a_change_limits_the_batch() throws InterruptedException {
+    backlog.includeDerived(change -> 3 << 20);
+    for (String key : List.of("a", "b", "c")) {
+      backlog.add(EntryChange.write(key, new byte[1]));
+    }
+
+    assertThat(backlog.nextBatch(Duration.ZERO))
+        .extracting(EntryChange::key)
+        .containsExactly("a", "b");
+  }
+
   /** Returns once the writer waits for three keys. */
   private Future<List<EntryChange>> gatherThree() {
     FutureTask<List<EntryChange>> batch = new FutureTask<>(() -> {

@@ -1,7 +1,10 @@
 package io.supervised.engine.registry.store.query;
 
+import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.registry.store.table.EntryTable;
+import io.supervised.engine.registry.store.table.RowIndex;
+import io.supervised.engine.registry.store.table.RowStatements;
 import io.supervised.engine.registry.store.table.StateTerms;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,8 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +30,8 @@ final class IndexDefinitions {
   /** Begins the term of a definition. It is below all hexadecimal digits, with which the other terms begin. */
   private static final String MARK = "#";
 
+  private static final List<byte[]> BOUNDS = List.of(StateTerms.bytes(MARK), StateTerms.bytes("0"));
+
   private volatile SortedMap<String, Set<String>> byId = new TreeMap<>();
 
   void load(Connection connection) throws SQLException {
@@ -31,7 +39,7 @@ final class IndexDefinitions {
     EntryTable.query(
         connection,
         "SELECT state_id, term FROM supervised_index WHERE term >= ? AND term < ?",
-        List.of(StateTerms.bytes(MARK), StateTerms.bytes("0")),
+        BOUNDS,
         row -> loaded
             .computeIfAbsent(row.getString(1), id -> new HashSet<>())
             .add(StateTerms.key(row.getBytes(2)).substring(MARK.length())));
@@ -71,14 +79,46 @@ final class IndexDefinitions {
     return id == null ? Set.of() : byId.getOrDefault(id, Set.of());
   }
 
-  /** The ids of the sets that include some fields, in ascending order. */
-  List<String> covering(Set<String> fields) {
+  /** The ids of the sets that have the terms of some fields, in ascending order. */
+  List<String> covering(IndexedType type, Set<Integer> fields) {
     List<String> ids = new ArrayList<>();
-    byId.forEach((id, covered) -> {
-      if (covered.containsAll(fields)) {
+    byId.forEach((id, definition) -> {
+      if (type.isCoveredBy(definition, fields)) {
         ids.add(id);
       }
     });
     return ids;
+  }
+
+  /** The origins in this release of those of some fields that any state has had computed. */
+  SortedSet<String> origins(IndexedType type, Set<Integer> fields) {
+    SortedSet<String> origins = new TreeSet<>();
+    byId.values().forEach(definition -> origins.addAll(type.originsFor(definition, fields)));
+    return origins;
+  }
+
+  /** Deletes the unused sets with other origins of a type. Each release may add one, and each lengthens the statements of queries. */
+  void prune(Connection connection, EntryTable table, IndexedType type) throws SQLException {
+    for (Map.Entry<String, Set<String>> each : byId.entrySet()) {
+      if (!each.getValue().containsAll(type.originsFor(each.getValue(), type.fields))) {
+        List<Object> values = List.of(table.origin().cluster(), type.hash, each.getKey());
+        AtomicBoolean used = new AtomicBoolean();
+        EntryTable.query(
+            connection,
+            "SELECT 1 FROM supervised_entry WHERE cluster_name = ? AND status = "
+                + RowIndex.DEPENDENT + " AND " + StateTerms.TYPE + " = ? AND "
+                + StateTerms.DEFINITION + " = ?" + Dialect.of(connection).limit(1),
+            values,
+            row -> used.set(true));
+        if (!used.get()) {
+          new RowStatements(table, connection)
+              .execute("DELETE FROM supervised_index WHERE state_id = ?", List.of(each.getKey()));
+        }
+      }
+    }
+  }
+
+  static void deleteAll(RowStatements statements) throws SQLException {
+    statements.execute("DELETE FROM supervised_index WHERE term >= ? AND term < ?", BOUNDS);
   }
 }

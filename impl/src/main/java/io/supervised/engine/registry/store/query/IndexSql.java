@@ -26,11 +26,11 @@ final class IndexSql {
   /** The columns with the entry and the state of a row {@code r}. */
   private static final String ROWS =
       "r.entry_id, (SELECT content FROM supervised_entry WHERE id = r.entry_id) AS entry_content,"
-          + " r.state_id, (SELECT content FROM supervised_entry WHERE id = r.state_id) AS state_content";
+          + " r.state_id, (SELECT %s FROM supervised_entry WHERE id = r.state_id) AS state_content";
 
   /** The index of the summaries lacks the ids of the rows, which would double its size. The offset keeps the planner from joining first. */
   private static final String ROWS_UNLESS_SUMMARIZED =
-      " LEFT JOIN LATERAL (SELECT " + ROWS + " FROM supervised_index r"
+      " LEFT JOIN LATERAL (SELECT %s FROM supervised_index r"
           + " WHERE c.summary IS NULL AND r.term = c.term AND r.entity_id = c.entity_id OFFSET 0) r ON TRUE";
 
   private final IndexedType type;
@@ -48,31 +48,37 @@ final class IndexSql {
    *
    * @param selective the position of the {@linkplain #samples sample} to start from, or -1
    * @param from inclusive, with the key of the id; null to begin with the first
+   * @param stateBytes a larger state is returned with an empty content
    */
-  record Slice(int selective, @Nullable Position from, int limit) {}
+  record Slice(int selective, @Nullable Position from, int limit, int stateBytes) {}
 
   IndexSql(IndexedType type, Selection selection, Dialect dialect) {
     this.type = type;
     this.selection = selection;
     this.dialect = dialect;
     int order = selection.order().field();
+    List<Condition> conditions =
+        selection.conditions().stream().map(Condition::widened).toList();
     // the terms with one key are ordered by id
     this.direct = order == Selection.BY_ID
-        ? selection.conditions().stream()
+        ? conditions.stream()
             .filter(each -> each.ranges().size() == 1 && each.ranges().get(0).isSingle())
             .limit(1)
             .toList()
-        : selection.conditions().stream().filter(each -> each.field() == order).toList();
+        : conditions.stream().filter(each -> each.field() == order).toList();
     this.driver = direct.isEmpty() ? order : direct.get(0).field();
-    this.others =
-        selection.conditions().stream().filter(each -> !direct.contains(each)).toList();
+    this.others = conditions.stream().filter(each -> !direct.contains(each)).toList();
   }
 
-  /** The signatures of the fields that the statements rely on. */
-  Set<String> fields() {
-    Set<String> fields = new HashSet<>();
-    fields.add(type.signature(driver));
-    others.forEach(each -> fields.add(type.signature(each.field())));
+  /** The field whose terms the statements return. */
+  int driver() {
+    return driver;
+  }
+
+  /** The fields that the statements rely on. */
+  Set<Integer> fields() {
+    Set<Integer> fields = new HashSet<>(List.of(driver));
+    others.forEach(each -> fields.add(each.field()));
     return fields;
   }
 
@@ -131,9 +137,11 @@ final class IndexSql {
         condition -> format == null || !isInSummary(condition)
             ? lookup(condition, true)
             : bySummary(condition, format, lookup(condition, false)));
+    String columns = ROWS.formatted("CASE WHEN " + dialect.byteLength("content") + " <= "
+        + slice.stateBytes() + " THEN content ELSE '' END");
     Sql rows = format == null
         ? terms.within(
-            "SELECT r.term, r.entity_id, NULL AS summary, " + ROWS
+            "SELECT r.term, r.entity_id, NULL AS summary, " + columns
                 + " FROM (SELECT o.term, o.entity_id, o.entry_id, o.state_id",
             ") r")
         : Sql.concat(
@@ -141,7 +149,7 @@ final class IndexSql {
                 "SELECT c.*, r.* FROM (SELECT o.term, o.entity_id, CASE WHEN o.summary >= ? AND o.summary < ? THEN o.summary END AS summary",
                 format.firstValidAt(now),
                 format.end()),
-            terms.within("", ") c" + ROWS_UNLESS_SUMMARIZED));
+            terms.within("", ") c" + ROWS_UNLESS_SUMMARIZED.formatted(columns)));
     return Sql.concat(rows, marker("NULL, NULL, NULL, NULL, NULL, NULL, NULL", incomplete));
   }
 

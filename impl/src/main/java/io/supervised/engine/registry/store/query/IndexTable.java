@@ -2,17 +2,21 @@ package io.supervised.engine.registry.store.query;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.Indexed;
 import io.supervised.StateUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.codec.index.IndexedField;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryArchive;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
 import io.supervised.engine.registry.store.table.EntryTable;
@@ -35,7 +39,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table {@code supervised_index} of a strict database store, which has the terms of each state of an entity with indexed fields.
@@ -47,10 +53,19 @@ import java.util.stream.Collectors;
 public final class IndexTable {
   private static final int CONCURRENT_QUERIES = 4;
 
+  /** The approximate sizes of a number in a state, and of its row in this table. */
+  private static final int ELEMENT_BYTES = 4;
+
+  private static final int TERM_BYTES = 128;
+
   /** A query indexes so many states by itself, such as those that a node of another release has just written. */
   private static final int STATES_PER_REPAIR = 256;
 
   private static final int REPAIRS_PER_QUERY = 4;
+
+  /** A snapshot has several statements, and may take so many times as long as one. */
+  private static final int LIMITS_PER_SNAPSHOT = 3;
+
   private static final Duration REPAIR_LIMIT = Duration.ofMinutes(1);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final Duration INDEX_LIMIT = Duration.ofHours(6);
@@ -62,6 +77,8 @@ public final class IndexTable {
   private final Map<String, IndexedType> types;
   private final IndexDefinitions definitions = new IndexDefinitions();
   private final IndexWriter writer;
+  private final IndexSeal seal;
+  private final IndexAudit audit;
   private final SummaryWriter summaries;
   private final ConditionSampler sampler = new ConditionSampler(System::nanoTime);
   private final Semaphore connections = new Semaphore(CONCURRENT_QUERIES, true);
@@ -72,20 +89,32 @@ public final class IndexTable {
   private volatile Dialect dialect = Dialect.STANDARD;
   private volatile boolean wanted;
 
+  private volatile String epoch = "";
+
   // confined to the caller of buildIfDue
-  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.INDEXING);
   private long nextCheck = System.nanoTime();
+
+  // confined to the caller of installIfDue
+  private final StoreBackoff retries = new StoreBackoff(StoreBackoff.INDEXING);
+  private long nextInstallation = System.nanoTime();
   private boolean statesIndexed;
 
-  /**
-   * Receives the entities that may match, each with the key of the ordering field by which it was found. A method returns whether more are wanted.
-   */
+  /** Receives the entities that may match. A method returns whether more are wanted. */
   public interface Candidates {
-    /** {@code key} is the registry key of the entry. */
-    boolean stored(String key, ChildEntry entry, ChildEntry state, String orderKey);
+    /**
+     * Receives the rows of an entity, one of which may be missing.
+     *
+     * @param key the registry key of the entry
+     * @param hasTerm whether its values have the term by which it was found. Otherwise it does not belong in this place.
+     */
+    boolean stored(
+        String key,
+        @Nullable ChildEntry entry,
+        @Nullable ChildEntry state,
+        Predicate<IndexedValues> hasTerm);
 
     /** An entity that exists and has not expired. */
-    boolean summarized(String id, IndexedValues values, String orderKey);
+    boolean summarized(String id, IndexedValues values);
 
     /** The present time by which entities expire, in epoch milliseconds. */
     long expiryClock();
@@ -98,7 +127,9 @@ public final class IndexTable {
     this.archive = archive;
     this.limit = limit;
     this.types = types.stream().collect(Collectors.toMap(type -> type.prefix, type -> type));
-    this.writer = new IndexWriter(table, definitions, this.types);
+    this.writer = new IndexWriter(table, definitions, this.types, limit);
+    this.seal = new IndexSeal(table);
+    this.audit = new IndexAudit(table, writer, types);
     this.summaries = new SummaryWriter(table, types);
   }
 
@@ -118,17 +149,30 @@ public final class IndexTable {
     return supported;
   }
 
-  private boolean prepare(Connection connection) throws SQLException {
+  /** Synchronized, so that the definitions and the summaries are never older than the epoch. */
+  private synchronized boolean prepare(Connection connection) throws SQLException {
     connection.setAutoCommit(false);
     Tables.INDEX.createIfMissing(connection);
     connection.rollback();
     connection.setAutoCommit(true);
+    String sealed = seal.verify(connection);
     definitions.load(connection);
     for (IndexedType type : types.values()) {
       definitions.register(connection, type.signatures());
     }
-    summaries.detect(connection);
+    summaries.detect(
+        connection, type -> sealed + String.join("", definitions.origins(type, type.fields)));
+    epoch = sealed;
     return true;
+  }
+
+  /** Estimates the bytes of the terms of a change, without decoding it. Only a collection has many. */
+  public int termBytes(EntryChange change) {
+    IndexedType type = RegistryKey.isState(change.key()) ? writer.typeOf(change.key()) : null;
+    return type != null && type.schema.fields().stream().anyMatch(IndexedField::collection)
+        ? Math.min(change.entry().length, Indexed.MAX_ELEMENTS * ELEMENT_BYTES)
+            * (TERM_BYTES / ELEMENT_BYTES)
+        : 0;
   }
 
   /** Whether the table serves the queries of a type. Until the archive is indexed, the data grid has every entity. Never blocks. */
@@ -139,42 +183,86 @@ public final class IndexTable {
   /**
    * Visits candidates in the order of a selection, from the start of its window, until no more are wanted. Blocks.
    *
+   * <p>A page in the order of a field is read from one snapshot, so that no entity changes its place meanwhile. Most pages take one statement, and
+   * only the others begin again in a transaction.
+   *
+   * @param attempts supplies the receiver for each attempt
+   * @return that of the last attempt
    * @throws StateUnavailableException if the database fails, or an index is incomplete
    */
-  public void select(Selection selection, Candidates candidates) {
+  public <C extends Candidates> C select(Selection selection, Supplier<C> attempts) {
     IndexedType type = requireNonNull(types.get(selection.prefix()));
     IndexSql builder = new IndexSql(type, selection, dialect);
-    Set<String> fields = builder.fields();
     int selective = sampler.mostSelective(
         builder.samples(), samples -> query(limit, connection -> count(connection, samples)));
-    IndexPass pass = new IndexPass(
-        table, selection, builder, selective, !metUnsummarized.contains(type), candidates);
-    int repairs = 0;
-    while (!pass.isFinished()) {
-      if (query(
-          limit,
-          connection ->
-              pass.next(connection, incomplete(type, fields), summaries.formatOf(type)))) {
-        repairs = 0;
-      } else if (repairs++ == REPAIRS_PER_QUERY
+    boolean ordered = selection.order().field() != Selection.BY_ID;
+    boolean snapshot = ordered && selection.window().limit() > IndexPass.MAX_CANDIDATES;
+    boolean expectsSummaries = !metUnsummarized.contains(type);
+    for (int corrections = 0; corrections <= REPAIRS_PER_QUERY; ) {
+      awaitAudit(type);
+      C candidates = attempts.get();
+      IndexPass pass =
+          new IndexPass(table, type, dialect, selection, selective, expectsSummaries, candidates);
+      while (!pass.isFinished()) {
+        read(type, builder.fields(), pass, snapshot);
+        if (ordered) {
+          break;
+        }
+      }
+      if (!pass.isFinished()) {
+        boolean missedSummary =
+            expectsSummaries && pass.hasMetUnsummarized() && summaries.formatOf(type) != null;
+        snapshot = !missedSummary;
+        expectsSummaries &= !missedSummary;
+      } else if (corrects(type, builder.driver(), pass.suspects())) {
+        corrections++;
+      } else {
+        var unused =
+            pass.hasMetUnsummarized() ? metUnsummarized.add(type) : metUnsummarized.remove(type);
+        archive.loss().ifPresent(loss -> {
+          throw new StateUnavailableException(loss);
+        });
+        return candidates;
+      }
+    }
+    throw QueryLog.LOG.indexUnchecked(type.prefix);
+  }
+
+  /** Reads the next slice, or all in a snapshot, after indexing the states that lack some fields. */
+  private void read(IndexedType type, Set<Integer> fields, IndexPass pass, boolean snapshot) {
+    TransactionRunner.Work<Boolean> step = connection -> snapshot
+        ? pass.rest(connection, incomplete(type, fields), summaries.formatOf(type), limit)
+        : pass.next(connection, incomplete(type, fields), summaries.formatOf(type));
+    for (int repairs = 0;
+        !query(snapshot ? limit.multipliedBy(LIMITS_PER_SNAPSHOT) : limit, step);
+        repairs++) {
+      if (repairs == REPAIRS_PER_QUERY
           || !query(REPAIR_LIMIT, connection -> repair(connection, type, fields))) {
         wanted = true;
         throw query(REPAIR_LIMIT, connection -> progress(connection, type, fields));
       }
     }
-    if (pass.hasMetUnsummarized()) {
-      metUnsummarized.add(type);
-    } else {
-      metUnsummarized.remove(type);
-    }
-    archive.loss().ifPresent(loss -> {
-      throw new StateUnavailableException(loss);
-    });
   }
 
-  /** The condition that a state lacks the terms of some fields, or that the table has been emptied. */
-  private Sql incomplete(IndexedType type, Set<String> fields) {
-    List<Sql> faults = new ArrayList<>();
+  /** A computed field keeps the terms of other releases, so these are no reason for doubt. */
+  private boolean corrects(IndexedType type, int field, List<Sql> suspects) {
+    return !suspects.isEmpty()
+        && definitions.origins(type, Set.of(field)).isEmpty()
+        && query(REPAIR_LIMIT, connection -> audit.checkFound(connection, suspects));
+  }
+
+  private void awaitAudit(IndexedType type) {
+    for (long begun = System.nanoTime(); !audit.isSatisfied(); ) {
+      if (System.nanoTime() - begun > limit.toNanos()) {
+        throw QueryLog.LOG.indexUnchecked(type.prefix);
+      }
+      var unused = query(REPAIR_LIMIT, connection -> prepare(connection) && audit.step(connection));
+    }
+  }
+
+  /** The condition that a state lacks the terms of some fields, or that a table has been emptied or restored. */
+  private Sql incomplete(IndexedType type, Set<Integer> fields) {
+    List<Sql> faults = new ArrayList<>(List.of(seal.isBroken(epoch)));
     stale("1", type, fields, 1).forEach(states -> faults.add(states.within("(", ") IS NOT NULL")));
     faults.add(Sql.of(
         "(SELECT 1 FROM supervised_index WHERE state_id = ? ORDER BY term" + dialect.limit(1)
@@ -195,14 +283,14 @@ public final class IndexTable {
   }
 
   /** Queries for the states that no release with queries has written, and for those of a type whose definition is none of the sufficient ones. */
-  private List<Sql> stale(String column, IndexedType type, Set<String> fields, int most) {
+  private List<Sql> stale(String column, IndexedType type, Set<Integer> fields, int most) {
     String order = " ORDER BY cluster_name, status, " + StateTerms.TYPE + ", "
         + StateTerms.DEFINITION + dialect.limit(most);
     List<Sql> queries = new ArrayList<>(List.of(states(column, " IS NULL" + order)));
     String gap =
         " = ? AND " + StateTerms.DEFINITION + " > ? AND " + StateTerms.DEFINITION + " < ?" + order;
     String lower = "";
-    List<String> bounds = new ArrayList<>(definitions.covering(fields));
+    List<String> bounds = new ArrayList<>(definitions.covering(type, fields));
     bounds.add("g"); // above all hexadecimal digits
     for (String upper : bounds) {
       queries.add(states(column, gap, type.hash, lower, upper));
@@ -221,14 +309,14 @@ public final class IndexTable {
   }
 
   /** Indexes the next states that lack some fields, and returns whether these were the last. */
-  private boolean repair(Connection connection, IndexedType type, Set<String> fields)
+  private boolean repair(Connection connection, IndexedType type, Set<Integer> fields)
       throws SQLException {
     prepare(connection);
     List<String> ids = new ArrayList<>();
     for (Sql sql : stale("id", type, fields, STATES_PER_REPAIR + 1)) {
       EntryTable.query(connection, sql.text(), sql.values(), row -> ids.add(row.getString(1)));
     }
-    StateUnavailableException unreadable = writer.repair(connection, ids, limit).get(type.prefix);
+    StateUnavailableException unreadable = writer.repair(connection, ids).get(type.prefix);
     if (unreadable != null) {
       throw unreadable;
     }
@@ -236,7 +324,7 @@ public final class IndexTable {
   }
 
   private StateUnavailableException progress(
-      Connection connection, IndexedType type, Set<String> fields) throws SQLException {
+      Connection connection, IndexedType type, Set<Integer> fields) throws SQLException {
     List<Sql> queries = new ArrayList<>(List.of(states("id", " = ?", type.hash)));
     queries.addAll(stale("id", type, fields, Integer.MAX_VALUE));
     List<Long> counts = count(connection, queries);
@@ -252,22 +340,58 @@ public final class IndexTable {
     }
     nextCheck = System.nanoTime() + CHECK_INTERVAL.toNanos();
     try {
-      run(REPAIR_LIMIT, this::prepare); // the table may have been emptied
-      List<IndexedType> own = types.values().stream().filter(responsible).toList();
-      if (!own.isEmpty()) {
-        run(INDEX_LIMIT, this::indexStates);
+      run(REPAIR_LIMIT, this::prepare); // a table may have been emptied or restored
+      if (writer.takeDueSeal()) {
+        run(limit, connection -> {
+          seal.renew(connection);
+          return true;
+        });
       }
+      List<IndexedType> own = types.values().stream().filter(responsible).toList();
       if (wanted || !own.isEmpty()) {
         wanted = !untilNextCheck(
             wanted ? types.values() : own,
-            type -> connection -> !repair(connection, type, type.signatures()));
+            type -> connection -> !repair(connection, type, type.fields));
       }
-      if (!wanted && !own.isEmpty() && run(INDEX_LIMIT, summaries::install)) {
+      if (!wanted) {
         var unused =
             untilNextCheck(own, type -> connection -> summaries.writeNext(connection, type));
       }
+      for (boolean due = !own.isEmpty() || !audit.isSatisfied(); due; ) {
+        run(REPAIR_LIMIT, connection -> audit(connection, own));
+        due = !audit.isSatisfied() && System.nanoTime() - nextCheck < 0;
+      }
     } catch (Exception failed) { // the queries report it
       QueryLog.LOG.debug("index table not maintained", failed);
+    }
+  }
+
+  private boolean audit(Connection connection, List<IndexedType> own) throws SQLException {
+    boolean completedRound = audit.step(connection);
+    for (IndexedType type : completedRound ? own : List.<IndexedType>of()) {
+      definitions.prune(connection, table, type);
+    }
+    return completedRound;
+  }
+
+  /**
+   * Adds to the schema what makes queries fast, if this node is responsible for a type. Blocks as long as any older transaction lasts, such as a
+   * dump, and therefore needs another thread than {@link #buildIfDue}.
+   */
+  public void installIfDue(Predicate<IndexedType> responsible) {
+    if (!archive.isIndexed() || System.nanoTime() - nextInstallation < 0) {
+      return;
+    }
+    nextInstallation = System.nanoTime() + CHECK_INTERVAL.toNanos();
+    try {
+      if (dialect == Dialect.POSTGRESQL && types.values().stream().anyMatch(responsible)) {
+        run(INDEX_LIMIT, connection -> {
+          indexStates(connection);
+          return !wanted && summaries.install(connection) && prepare(connection);
+        });
+      }
+    } catch (Exception failed) { // queries are only slower
+      QueryLog.LOG.debug("schema of the index table not completed", failed);
     }
   }
 
@@ -289,7 +413,7 @@ public final class IndexTable {
   }
 
   /** Queries are right without this index, so a failure is only logged, once, and retried. */
-  private boolean indexStates(Connection connection) {
+  private void indexStates(Connection connection) {
     try {
       if (!statesIndexed && retries.nanosUntilDue() <= 0) {
         EntryIndexes.createForQueries(connection);
@@ -301,7 +425,6 @@ public final class IndexTable {
       }
       retries.failed();
     }
-    return statesIndexed;
   }
 
   private <V> V run(Duration timeout, TransactionRunner.Work<V> work) throws Exception {

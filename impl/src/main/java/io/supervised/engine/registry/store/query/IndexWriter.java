@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.jdbc.BoundedTransactions;
+import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the terms of states, for the writes of this node and for rows that lack some of them. Thread-safe. */
@@ -35,9 +37,17 @@ final class IndexWriter implements StateTerms.Source {
   private static final int CACHED_STATES = 10_000;
   private static final int STATES_PER_TRANSACTION = 64;
 
+  /** The terms of a collection of numbers take about thirty times its stored size in the heap. */
+  private static final int BYTES_PER_TRANSACTION = 512 << 10;
+
+  /** The first may precede the commit of the change. */
+  private static final int SEALS_PER_CHANGE = 2;
+
   private final EntryTable table;
   private final IndexDefinitions definitions;
   private final Map<String, IndexedType> types;
+  private final Duration limit;
+  private final AtomicInteger dueSeals = new AtomicInteger();
 
   /** By the id of the row. */
   private final Map<String, Written> lastWritten = LruMap.withCapacity(CACHED_STATES);
@@ -45,7 +55,12 @@ final class IndexWriter implements StateTerms.Source {
   /** Has a digest instead of the terms, of which a collection may have many. */
   private record Written(String newness, String digest) {}
 
-  IndexWriter(EntryTable table, IndexDefinitions definitions, Map<String, IndexedType> types) {
+  IndexWriter(
+      EntryTable table,
+      IndexDefinitions definitions,
+      Map<String, IndexedType> types,
+      Duration limit) {
+    this.limit = limit;
     this.table = table;
     this.definitions = definitions;
     this.types = types;
@@ -55,7 +70,8 @@ final class IndexWriter implements StateTerms.Source {
     return RegistryKey.name(RegistryKey.childOf(stateKey));
   }
 
-  private @Nullable IndexedType typeOf(String stateKey) {
+  @Nullable
+  IndexedType typeOf(String stateKey) {
     String name = nameOf(stateKey);
     return types.get(name.substring(0, name.indexOf('/') + 1));
   }
@@ -68,20 +84,26 @@ final class IndexWriter implements StateTerms.Source {
       return row;
     }
     IndexedType type = typeOf(key);
-    StateTerms terms;
+    Derived derived;
     try {
-      terms = derive(
-          row.change(),
-          type,
-          type == null ? StateTerms.NO_FIELDS : definitions.idOf(type.signatures()));
+      derived = derive(row.change(), type);
     } catch (RuntimeException unreadable) {
       QueryLog.LOG.debugf(unreadable, "state of '%s' not indexed", nameOf(key));
-      terms = derive(row.change(), null, StateTerms.NO_FIELDS);
+      derived = derive(row.change(), null);
     }
+    StateTerms terms = derived.terms().definedBy(definitions.idOf(derived.definition()));
     boolean unchanged = type == null
         || (replaced != null
             && new Written(replaced, digest(terms)).equals(lastWritten.get(row.id())));
+    if (type != null) {
+      dueSeals.set(SEALS_PER_CHANGE);
+    }
     return new Row(row.id(), row.newness(), row.change(), terms, !unchanged);
+  }
+
+  /** Whether the {@link IndexSeal} must be renewed for the recent changes of this node. */
+  boolean takeDueSeal() {
+    return dueSeals.getAndUpdate(due -> Math.max(0, due - 1)) > 0;
   }
 
   private static String digest(StateTerms state) {
@@ -101,92 +123,189 @@ final class IndexWriter implements StateTerms.Source {
     }
   }
 
-  private StateTerms derive(EntryChange change, @Nullable IndexedType type, String definition) {
+  /** The terms of a state, which name no definition yet. */
+  private record Derived(StateTerms terms, Set<String> definition) {}
+
+  private Derived derive(EntryChange change, @Nullable IndexedType type) {
     String name = nameOf(change.key());
     ChildEntry entry = change.removal() ? null : RowIndex.decode(change).orElse(null);
     String hash = RowIndex.isDependent(change.key(), entry) ? RowIndex.typeHash(name) : null;
     if (type == null || entry == null || hash == null) {
-      return new StateTerms(hash, StateTerms.NO_FIELDS, "", "", Set.of());
+      return new Derived(new StateTerms(hash, StateTerms.NO_FIELDS, "", "", Set.of()), Set.of());
     }
     Snapshot state = LedgerSection.strip(entry.stateOf(entry.desired().startId()));
-    return new StateTerms(
-        hash,
-        definition,
-        table.id(RegistryKey.childOf(change.key())),
-        type.idKey(name),
-        type.terms(name, state));
+    IndexedValues values = state.isNone() ? null : type.values(name, state);
+    return new Derived(
+        new StateTerms(
+            hash,
+            StateTerms.NO_FIELDS,
+            table.id(RegistryKey.childOf(change.key())),
+            type.idKey(name),
+            values == null ? Set.of() : type.terms(values)),
+        values == null ? type.signatures() : type.definition(values));
   }
 
-  /** A row as it was read, with what it lacks. */
-  private record Repair(String id, String newness, @Nullable String definition, StateTerms terms) {}
+  /** The row of a state, as it was read. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Stored(
+      String id, String newness, byte[] content, @Nullable String definition) {}
+
+  /** {@code replaces} says that the other terms of the state are deleted. */
+  private record Repair(Stored row, StateTerms terms, boolean replaces) {}
+
+  private static List<List<String>> batches(Connection connection, List<String> ids)
+      throws SQLException {
+    return EntryTable.batches(connection, ids, STATES_PER_TRANSACTION, BYTES_PER_TRANSACTION);
+  }
+
+  private static List<Stored> read(Connection connection, List<String> ids) throws SQLException {
+    List<Stored> rows = new ArrayList<>();
+    EntryTable.byId(
+        connection,
+        "id, newness, content, " + StateTerms.DEFINITION,
+        ids,
+        "",
+        row -> rows.add(
+            new Stored(row.getString(1), row.getString(2), row.getBytes(3), row.getString(4))));
+    return rows;
+  }
+
+  private EntryChange changeOf(Stored row) {
+    Map.Entry<String, byte[]> stored = table.decode(row.id(), row.content());
+    return EntryChange.write(stored.getKey(), stored.getValue());
+  }
+
+  /** Unless it replaces them, the terms of other releases remain, because their nodes may still query them. */
+  private Repair repairOf(
+      Connection connection, Stored row, IndexedType type, Derived derived, boolean replaces)
+      throws SQLException {
+    Set<String> definition = new HashSet<>(derived.definition());
+    definition.addAll(definitions.fieldsOf(replaces ? null : row.definition()));
+    String id = definitions.register(connection, type.extend(definition));
+    return new Repair(row, derived.terms().definedBy(id), replaces);
+  }
 
   /**
-   * Adds the terms of this release to some rows. A row that is written meanwhile is left alone. The terms of other releases remain, because their
-   * nodes may still query them.
+   * Adds the terms of this release to some rows. A row that is written meanwhile is left alone.
    *
    * @return the reason why a state is unreadable, by the prefix of its type
    */
-  Map<String, StateUnavailableException> repair(
-      Connection connection, List<String> ids, Duration limit) throws SQLException {
+  Map<String, StateUnavailableException> repair(Connection connection, List<String> ids)
+      throws SQLException {
     Map<String, StateUnavailableException> unreadable = new HashMap<>();
-    for (int from = 0; from < ids.size(); from += STATES_PER_TRANSACTION) {
+    for (List<String> batch : batches(connection, ids)) {
       List<Repair> repairs = new ArrayList<>();
-      List<String> some = ids.subList(from, Math.min(ids.size(), from + STATES_PER_TRANSACTION));
-      EntryTable.byId(
-          connection, "id, newness, content, " + StateTerms.DEFINITION, some, "", row -> {
-            Map.Entry<String, byte[]> stored = table.decode(row.getString(1), row.getBytes(3));
-            EntryChange change = EntryChange.write(stored.getKey(), stored.getValue());
-            IndexedType type = typeOf(change.key());
-            String present = row.getString(4);
-            StateTerms terms = derive(change, null, StateTerms.NO_FIELDS);
-            try {
-              if (type != null) {
-                Set<String> fields = new HashSet<>(definitions.fieldsOf(present));
-                fields.addAll(type.signatures());
-                terms = derive(change, type, definitions.register(connection, fields));
-              }
-            } catch (StateUnavailableException failed) {
-              unreadable.put(requireNonNull(type).prefix, failed);
-            }
-            if (terms.type() != null
-                && (present == null || !terms.definition().equals(StateTerms.NO_FIELDS))) {
-              repairs.add(new Repair(row.getString(1), row.getString(2), present, terms));
-            }
-          });
-      repairs.sort(Comparator.comparing(Repair::id)); // all nodes lock rows in the same order
-      commit(connection, repairs, limit);
+      for (Stored row : read(connection, batch)) {
+        EntryChange change = changeOf(row);
+        IndexedType type = typeOf(change.key());
+        boolean unindexed = definitions.fieldsOf(row.definition()).isEmpty();
+        Repair repair = new Repair(row, derive(change, null).terms(), unindexed);
+        try {
+          if (type != null && repair.terms().type() != null) {
+            repair = repairOf(connection, row, type, derive(change, type), unindexed);
+          }
+        } catch (StateUnavailableException failed) {
+          unreadable.put(requireNonNull(type).prefix, failed);
+        }
+        if (repair.terms().type() != null
+            && (row.definition() == null
+                || !repair.terms().definition().equals(StateTerms.NO_FIELDS))) {
+          repairs.add(repair);
+        }
+      }
+      var unused = commit(connection, repairs);
     }
     return unreadable;
   }
 
-  private void commit(Connection connection, List<Repair> repairs, Duration limit)
+  /** Corrects the terms of those rows that claim to have them, and returns how many were wrong. */
+  int correct(Connection connection, List<String> ids) throws SQLException {
+    int corrected = 0;
+    for (List<String> batch : batches(connection, ids)) {
+      List<Stored> rows = read(connection, batch);
+      // in this order, so that a concurrent write fails the commit instead of counting as a fault
+      Map<String, Set<String>> terms = StateTerms.read(connection, batch);
+      List<Repair> wrong = new ArrayList<>();
+      List<Repair> unmarked = new ArrayList<>();
+      for (Stored row : rows) {
+        try {
+          compare(connection, row, terms.getOrDefault(row.id(), Set.of()), wrong, unmarked);
+        } catch (RuntimeException unreadable) { // the queries that read the row report it
+          QueryLog.LOG.debugf(unreadable, "row %s not compared", row.id());
+        }
+      }
+      corrected += commit(connection, wrong);
+      var unused = commit(connection, unmarked);
+    }
+    return corrected;
+  }
+
+  /** A row is unmarked if a node of format level 4 has indexed it, and some of its values are computed. */
+  private void compare(
+      Connection connection,
+      Stored row,
+      Set<String> stored,
+      List<Repair> wrong,
+      List<Repair> unmarked)
       throws SQLException {
+    EntryChange change = changeOf(row);
+    IndexedType type = typeOf(change.key());
+    Set<String> present = definitions.fieldsOf(row.definition());
+    if (type == null || !type.isCoveredBy(present, type.fields)) {
+      return;
+    }
+    Derived derived = derive(change, type);
+    Set<String> wanted = derived.terms().terms();
+    // another release may compute other terms for the same fields
+    boolean computed = !derived.definition().equals(type.signatures());
+    boolean agrees = stored.containsAll(wanted)
+        && (computed || stored.stream().filter(type::isOwnTerm).count() == wanted.size());
+    if (derived.terms().type() == null) {
+      return;
+    } else if (!agrees
+        && derive(change, type).equals(derived)) { // or the correction would never end
+      wrong.add(repairOf(connection, row, type, derived, !computed));
+    } else if (!present.containsAll(derived.definition())) {
+      unmarked.add(repairOf(connection, row, type, derived, false));
+    }
+  }
+
+  /** Returns the number of rows that were still unchanged. */
+  private int commit(Connection connection, List<Repair> repairs) throws SQLException {
+    if (repairs.isEmpty()) {
+      return 0;
+    }
+    repairs.sort(
+        Comparator.comparing(repair -> repair.row().id())); // all nodes lock rows in the same order
+    Map<String, StateTerms> locked = new HashMap<>();
     connection.setAutoCommit(false);
     try (BoundedTransactions bounded = new BoundedTransactions(connection)) {
       Connection same = bounded.begin(limit);
       RowStatements statements = new RowStatements(table, same);
-      Map<String, StateTerms> locked = new HashMap<>();
-      Set<String> unindexed = new HashSet<>();
+      Set<String> replaced = new HashSet<>();
       for (Repair repair : repairs) {
+        Stored row = repair.row();
         String sql =
             "UPDATE supervised_entry SET %1$s = ?, %2$s = ? WHERE id = ? AND newness = ? AND COALESCE(%2$s, '-') = ?"
                 .formatted(StateTerms.TYPE, StateTerms.DEFINITION);
         List<@Nullable String> values = Arrays.asList(
             repair.terms().type(),
             repair.terms().definition(),
-            repair.id(),
-            repair.newness(),
-            Objects.requireNonNullElse(repair.definition(), "-"));
+            row.id(),
+            row.newness(),
+            Objects.requireNonNullElse(row.definition(), "-"));
         if (statements.execute(sql, values) == 1) {
-          locked.put(repair.id(), repair.terms());
-          if (definitions.fieldsOf(repair.definition()).isEmpty()) {
-            unindexed.add(repair.id());
+          locked.put(row.id(), repair.terms());
+          if (repair.replaces()) {
+            replaced.add(row.id());
           }
         }
       }
-      StateTerms.write(same, locked, unindexed::contains);
+      StateTerms.write(same, locked, replaced::contains);
       same.commit();
     }
     connection.setAutoCommit(true);
+    dueSeals.set(SEALS_PER_CHANGE);
+    return locked.size();
   }
 }

@@ -11,12 +11,16 @@ import io.supervised.engine.registry.store.query.SummaryFormat.Summary;
 import io.supervised.engine.registry.store.table.RowIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An entity type of one supervisor whose values are in the {@link IndexTable}. A <em>term</em> is the id of a field, followed by a key.
@@ -28,6 +32,9 @@ public final class IndexedType {
   final String prefix;
   final IndexSchema schema;
 
+  /** Includes {@link Selection#BY_ID}. */
+  final Set<Integer> fields;
+
   /** As {@link RowIndex#typeHash}. */
   final String hash;
 
@@ -38,12 +45,22 @@ public final class IndexedType {
   private final List<String> fieldIds;
   private final Reader reader;
 
+  /** By the mark of each field that can be computed. A definition with that mark also has the origins for which the table has the terms. */
+  private final Map<String, Integer> marks = new HashMap<>();
+
+  private final Map<String, String> origins = new ConcurrentHashMap<>();
+
   /** Reads the states and names of the type. */
   public interface Reader {
     /** Throws {@link io.supervised.StateUnavailableException} if the state is unreadable. */
     IndexedValues values(String name, Snapshot state);
 
     String id(String name);
+
+    /** Differs between releases that may {@linkplain IndexedValues#computed compute} another value for a field. */
+    default String origin(int field) {
+      return "";
+    }
 
     /** The names that the type's bean has had. */
     List<String> beans();
@@ -72,6 +89,10 @@ public final class IndexedType {
     this.fieldIds = signatures.stream()
         .map(signature -> IndexKeys.hash(cluster + '\0' + prefix + signature, ID_BYTES))
         .toList();
+    this.fields = IntStream.range(Selection.BY_ID, schema.fields().size())
+        .boxed()
+        .collect(Collectors.toSet());
+    fields.forEach(field -> marks.put(mark(field), field));
   }
 
   /** As {@link Reader#beans}. */
@@ -85,6 +106,48 @@ public final class IndexedType {
 
   Set<String> signatures() {
     return signatureSet;
+  }
+
+  /** The migration to another version has another mark, so that a release need not check what it reads without one. */
+  private String mark(int field) {
+    return term(field, field == Selection.BY_ID ? "?" + schema.migratesTo() : "?");
+  }
+
+  /** The definition for the terms of some values. */
+  Set<String> definition(IndexedValues values) {
+    return values.computed().isEmpty()
+        ? signatureSet
+        : extend(values.computed().stream().map(this::mark).collect(Collectors.toSet()));
+  }
+
+  /** Adds the signatures and origins of this release to a definition. */
+  Set<String> extend(Set<String> definition) {
+    Set<String> extended = new HashSet<>(definition);
+    extended.addAll(signatureSet);
+    extended.addAll(originsFor(definition, fields));
+    return extended;
+  }
+
+  /** The origins that this release has for those of some fields that a definition marks. A migration concerns all fields. */
+  List<String> originsFor(Set<String> definition, Set<Integer> some) {
+    List<String> found = new ArrayList<>();
+    marks.forEach((mark, field) -> {
+      if ((field == Selection.BY_ID || some.contains(field)) && definition.contains(mark)) {
+        found.add(origins.computeIfAbsent(
+            mark, any -> mark + IndexKeys.hash(reader.origin(field), ID_BYTES)));
+      }
+    });
+    return found;
+  }
+
+  /** Whether the states with a definition have the terms that this release derives for some fields. */
+  boolean isCoveredBy(Set<String> definition, Set<Integer> some) {
+    return some.stream().allMatch(field -> definition.contains(signature(field)))
+        && definition.containsAll(originsFor(definition, some));
+  }
+
+  boolean isOwnTerm(String term) {
+    return fieldIds.stream().anyMatch(term::startsWith);
   }
 
   String term(int field, String key) {
@@ -101,8 +164,8 @@ public final class IndexedType {
   }
 
   /** As {@link Reader#values}. */
-  Set<String> terms(String name, Snapshot state) {
-    return state.isNone() ? Set.of() : terms(reader.values(name, state));
+  IndexedValues values(String name, Snapshot state) {
+    return reader.values(name, state);
   }
 
   Set<String> terms(IndexedValues values) {

@@ -15,13 +15,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SummaryWriter {
   private static final int ENTITIES_PER_STATEMENT = 128;
+  private static final int BYTES_PER_READ = 4 << 20;
 
   /** The first attempts may only have met a lock. */
   private static final int SILENT_FAILURES = 2;
@@ -79,24 +81,25 @@ final class SummaryWriter {
     return formats.get(type.prefix);
   }
 
-  /** Looks whether the schema is complete, and has been since the summaries were written. */
-  void detect(Connection connection) throws SQLException {
+  /** Looks whether the schema is complete, and has been since the summaries were written. The function gives what else they depend on. */
+  void detect(Connection connection, Function<IndexedType, String> inputs) throws SQLException {
     if (SummarySchema.isSupported(connection)) {
       formats = SummarySchema.installation(connection).stream()
-          .flatMap(installation -> types.stream().map(type -> SummaryFormat.of(type, installation)))
+          .flatMap(installation ->
+              types.stream().map(type -> SummaryFormat.of(type, installation + inputs.apply(type))))
           .collect(Collectors.toMap(format -> format.type().prefix, format -> format));
     }
   }
 
-  /** Completes the schema if necessary, and returns whether it is complete. Queries are right without it, so a failure is only logged, once, and retried. */
+  /** Completes the schema if necessary, and returns whether it has done so. Queries are right without it, so a failure is only logged, once, and retried. */
   boolean install(Connection connection) {
     try {
       if (formats.isEmpty()
           && retries.nanosUntilDue() <= 0
           && SummarySchema.isSupported(connection)) {
         SummarySchema.install(connection);
-        detect(connection);
         retries.reset();
+        return true;
       }
     } catch (SQLException failed) {
       if (retries.failures() == SILENT_FAILURES) {
@@ -104,7 +107,7 @@ final class SummaryWriter {
       }
       retries.failed();
     }
-    return !formats.isEmpty();
+    return false;
   }
 
   /** Summarizes the next entities of a type, and returns whether more may be waiting. A lasting failure is logged once. */
@@ -128,21 +131,17 @@ final class SummaryWriter {
       return false;
     }
     List<String> stateIds = entries.stream().map(this::stateIdOf).toList();
-    Map<String, Stored> states = new HashMap<>();
-    EntryTable.byId(
-        connection,
-        "id, newness, content",
-        stateIds,
-        "",
-        row -> states.put(row.getString(1), stored(row)));
     String[] stateNewness = new String[entries.size()];
-    byte[][] summaries = new byte[entries.size()][];
-    for (int at = 0; at < entries.size(); at++) {
-      Stored state = states.get(stateIds.get(at));
-      stateNewness[at] = state == null ? "" : state.newness();
-      summaries[at] = state == null
-          ? new byte[0]
-          : summarize(format, entries.get(at), state).orElse(new byte[0]);
+    byte[][] summaries = new byte[entries.size()][0];
+    Arrays.fill(stateNewness, "");
+    for (List<String> batch :
+        EntryTable.batches(connection, stateIds, ENTITIES_PER_STATEMENT, BYTES_PER_READ)) {
+      EntryTable.byId(connection, "id, newness, content", batch, "", row -> {
+        Stored state = stored(row);
+        int at = stateIds.indexOf(state.id());
+        stateNewness[at] = state.newness();
+        summaries[at] = summarize(format, entries.get(at), state).orElse(new byte[0]);
+      });
     }
     AtomicInteger written = new AtomicInteger();
     PostgreSqlPlans.queryByIndexes(

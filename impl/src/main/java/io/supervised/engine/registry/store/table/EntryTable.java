@@ -51,7 +51,7 @@ public final class EntryTable {
   static final TableDefinition DEFINITION = Tables.ENTRY;
 
   /** The {@code cluster_name} of the rows that hold no entry. No cluster can have this name, so no version reads them as entries. */
-  static final String RESERVED = "#store";
+  public static final String RESERVED = "#store";
 
   static final EntryTable BOOKKEEPING = new EntryTable(new Origin(RESERVED, 0));
 
@@ -199,6 +199,32 @@ public final class EntryTable {
           }
         });
     return stale;
+  }
+
+  /** Divides those of some rows that exist into batches, by the sizes of their contents. */
+  public static List<List<String>> batches(
+      Connection connection, List<String> ids, int maxRows, int maxBytes) throws SQLException {
+    Map<String, Long> sizes = new HashMap<>();
+    String columns = "id, " + Dialect.of(connection).byteLength("content");
+    byId(connection, columns, ids, "", row -> sizes.put(row.getString(1), row.getLong(2)));
+    return batches(sizes, maxRows, maxBytes);
+  }
+
+  /** A row that exceeds the bytes is a batch of its own. */
+  static List<List<String>> batches(Map<String, Long> sizes, int maxRows, int maxBytes) {
+    List<List<String>> batches = new ArrayList<>();
+    List<String> batch = new ArrayList<>();
+    long bytes = 0;
+    for (Map.Entry<String, Long> row : sizes.entrySet()) {
+      bytes += row.getValue();
+      if (batches.isEmpty() || batch.size() == maxRows || bytes > maxBytes) {
+        batch = new ArrayList<>();
+        batches.add(batch);
+        bytes = row.getValue();
+      }
+      batch.add(row.getKey());
+    }
+    return batches;
   }
 
   String markerId() {

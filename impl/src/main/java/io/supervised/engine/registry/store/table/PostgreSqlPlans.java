@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,14 @@ public final class PostgreSqlPlans {
   public static void queryByIndexes(
       Connection connection, String sql, List<?> values, RowAction action) throws SQLException {
     run(connection, BY_INDEXES + sql, values, action);
+  }
+
+  /** Undoes the settings of {@link #queryByIndexes} for the next statement of a transaction. */
+  public static void reset(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET LOCAL enable_seqscan TO DEFAULT; SET LOCAL enable_sort TO DEFAULT;"
+          + " SET LOCAL plan_cache_mode TO DEFAULT");
+    }
   }
 
   private static void run(Connection connection, String sql, List<?> values, RowAction action)

@@ -12,6 +12,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -30,6 +31,9 @@ final class PostgreSqlStatements extends RowStatements {
   private static final String DELETE = "DELETE FROM supervised_entry WHERE id = ANY (?::text[])"
       + " AND id || newness = ANY (?::text[]) AND " + BRIEF_WAIT;
 
+  /** A state with more terms sends only those that differ, which is worth reading the stored ones. */
+  private static final int MANY_TERMS = 256;
+
   /** Adds to an upsert the terms of the rows that it writes. A term that is already stored is not written. */
   private static final String WITH_TERMS = "WITH written AS (%s RETURNING id),"
       + " wanted AS (SELECT * FROM unnest(?::text[], ?::bytea[], ?::bytea[], ?::text[]) t (state_id, term, entity_id, entry_id)),"
@@ -37,8 +41,12 @@ final class PostgreSqlStatements extends RowStatements {
       + " WHERE state_id = ANY (ARRAY(SELECT id FROM written WHERE id = ANY (?::text[])))"
       + " AND (state_id::text, term) NOT IN (SELECT state_id, term FROM wanted)),"
       + " missing AS (INSERT INTO supervised_index (state_id, term, entity_id, entry_id)"
-      + " SELECT * FROM wanted WHERE state_id IN (SELECT id FROM written) ON CONFLICT (state_id, term) DO NOTHING)"
+      + " SELECT * FROM wanted WHERE state_id IN (SELECT id FROM written) ON CONFLICT (state_id, term) DO NOTHING)%s"
       + " SELECT COUNT(*) FROM written";
+
+  private static final String REMOVED = ", removed AS (DELETE FROM supervised_index i"
+      + " USING unnest(?::text[], ?::bytea[]) r (state_id, term)"
+      + " WHERE i.state_id = r.state_id AND i.term = r.term AND r.state_id IN (SELECT id FROM written))";
 
   /** The column xmax names the transaction that has locked a row. */
   private static final String END_SESSION = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
@@ -64,13 +72,30 @@ final class PostgreSqlStatements extends RowStatements {
     List<String> entries = new ArrayList<>();
     List<byte[]> terms = new ArrayList<>();
     List<byte[]> ids = new ArrayList<>();
+    List<String> sentWhole = new ArrayList<>();
+    List<String> removedStates = new ArrayList<>();
+    List<byte[]> removedTerms = new ArrayList<>();
     for (Row row : changed) {
       StateTerms state = requireNonNull(row.terms());
+      Set<String> stored = Set.of();
+      if (state.terms().size() > MANY_TERMS) {
+        stored = StateTerms.read(connection, List.of(row.id())).getOrDefault(row.id(), stored);
+      } else {
+        sentWhole.add(row.id());
+      }
       for (String term : state.terms()) {
-        states.add(row.id());
-        entries.add(state.entryId());
-        terms.add(StateTerms.bytes(term));
-        ids.add(StateTerms.bytes(state.idKey()));
+        if (!stored.contains(term)) {
+          states.add(row.id());
+          entries.add(state.entryId());
+          terms.add(StateTerms.bytes(term));
+          ids.add(StateTerms.bytes(state.idKey()));
+        }
+      }
+      for (String term : stored) {
+        if (!state.terms().contains(term)) {
+          removedStates.add(row.id());
+          removedTerms.add(StateTerms.bytes(term));
+        }
       }
     }
     Sql upsert = upsert(rows, expected);
@@ -80,10 +105,14 @@ final class PostgreSqlStatements extends RowStatements {
         terms.toArray(byte[][]::new),
         ids.toArray(byte[][]::new),
         entries.toArray(String[]::new),
-        array(changed, Row::id)));
+        sentWhole.toArray(String[]::new)));
+    if (!removedTerms.isEmpty()) {
+      values.addAll(List.<Object>of(
+          removedStates.toArray(String[]::new), removedTerms.toArray(byte[][]::new)));
+    }
+    String sql = WITH_TERMS.formatted(upsert.text(), removedTerms.isEmpty() ? "" : REMOVED);
     AtomicInteger written = new AtomicInteger();
-    PostgreSqlPlans.query(
-        connection, WITH_TERMS.formatted(upsert.text()), values, row -> written.set(row.getInt(1)));
+    PostgreSqlPlans.query(connection, sql, values, row -> written.set(row.getInt(1)));
     return written.get() == rows.size();
   }
 

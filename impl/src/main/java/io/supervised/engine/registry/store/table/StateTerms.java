@@ -6,6 +6,7 @@ import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,25 @@ public record StateTerms(
     return new String(bytes, ISO_8859_1);
   }
 
+  public StateTerms definedBy(String id) {
+    return new StateTerms(type, id, entryId, idKey, terms);
+  }
+
+  /** The terms that the table has, by the id of the state's row. */
+  public static Map<String, Set<String>> read(Connection connection, Collection<String> ids)
+      throws SQLException {
+    Map<String, Set<String>> stored = new HashMap<>();
+    EntryTable.byKey(
+        connection,
+        "SELECT state_id, term FROM supervised_index WHERE state_id",
+        List.copyOf(ids),
+        "",
+        row -> stored
+            .computeIfAbsent(row.getString(1), id -> new HashSet<>())
+            .add(key(row.getBytes(2))));
+    return stored;
+  }
+
   /**
    * Writes the terms of some states, whose rows the connection's transaction has locked.
    *
@@ -59,15 +79,7 @@ public record StateTerms(
   public static void write(
       Connection connection, Map<String, StateTerms> states, Predicate<String> replaces)
       throws SQLException {
-    Map<String, Set<String>> stored = new HashMap<>();
-    EntryTable.byKey(
-        connection,
-        "SELECT state_id, term FROM supervised_index WHERE state_id",
-        List.copyOf(states.keySet()),
-        "",
-        row -> stored
-            .computeIfAbsent(row.getString(1), id -> new HashSet<>())
-            .add(key(row.getBytes(2))));
+    Map<String, Set<String>> stored = read(connection, states.keySet());
     List<List<?>> obsolete = new ArrayList<>();
     List<List<?>> missing = new ArrayList<>();
     states.forEach((id, state) -> {

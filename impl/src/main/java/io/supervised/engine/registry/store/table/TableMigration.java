@@ -145,29 +145,13 @@ final class TableMigration {
   int reindex(Connection connection, List<String> ids) throws SQLException {
     Map<String, Long> stale = table.stale(connection, ids);
     RowStatements statements = RowStatements.own(table, connection);
-    for (List<String> batch : batches(stale)) {
+    for (List<String> batch : EntryTable.batches(stale, ROWS_PER_WRITE, BYTES_PER_WRITE)) {
       List<String> remaining = batch;
       while (!rewrite(statements, remaining)) {
         remaining = List.copyOf(table.stale(connection, remaining).keySet());
       }
     }
     return stale.size();
-  }
-
-  private static List<List<String>> batches(Map<String, Long> sizes) {
-    List<List<String>> batches = new ArrayList<>();
-    List<String> batch = new ArrayList<>();
-    long bytes = 0;
-    for (Map.Entry<String, Long> row : sizes.entrySet()) {
-      bytes += row.getValue();
-      if (batches.isEmpty() || batch.size() == ROWS_PER_WRITE || bytes > BYTES_PER_WRITE) {
-        batch = new ArrayList<>();
-        batches.add(batch);
-        bytes = row.getValue();
-      }
-      batch.add(row.getKey());
-    }
-    return batches;
   }
 
   private boolean rewrite(RowStatements statements, List<String> ids) throws SQLException {
