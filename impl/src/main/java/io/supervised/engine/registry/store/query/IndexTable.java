@@ -385,10 +385,13 @@ public final class IndexTable {
     nextInstallation = System.nanoTime() + CHECK_INTERVAL.toNanos();
     try {
       if (dialect == Dialect.POSTGRESQL && types.values().stream().anyMatch(responsible)) {
-        run(INDEX_LIMIT, connection -> {
+        boolean installed = run(INDEX_LIMIT, connection -> {
           indexStates(connection);
-          return !wanted && summaries.install(connection) && prepare(connection);
+          return !wanted && summaries.install(connection);
         });
+        if (installed) {
+          run(REPAIR_LIMIT, this::prepare);
+        }
       }
     } catch (Exception failed) { // queries are only slower
       QueryLog.LOG.debug("schema of the index table not completed", failed);
