@@ -106,11 +106,10 @@ final class IndexWriter implements StateTerms.Source {
     return dueSeals.getAndUpdate(due -> Math.max(0, due - 1)) > 0;
   }
 
+  /** Equal values yield their terms in the same order. Another order only causes a write that finds no difference. */
   private static String digest(StateTerms state) {
     StringBuilder all = new StringBuilder(state.definition());
-    state.terms().stream()
-        .sorted()
-        .forEach(term -> all.append((char) term.length()).append(term));
+    state.terms().forEach(term -> all.append((char) term.length()).append(term));
     return EntryTable.sha256(all.toString());
   }
 
