@@ -26,14 +26,23 @@ public class Ledger {
   @Keep
   private int bookings;
 
+  @Keep
+  private int audits;
+
   @Transactional(rollbackOn = IOException.class)
   public int book(boolean fail) throws IOException {
     database.persist(new Booking(self.name(), ++bookings));
-    database.flush();
     if (fail) {
+      database.flush(); // so that the rollback has a row to undo
       throw new IOException("rolled back on request");
     }
     return bookings;
+  }
+
+  /** The state is the only row of this transaction. */
+  @Transactional
+  public int audit() {
+    return ++audits;
   }
 
   @ReadOnly

@@ -9,6 +9,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.UUID;
 
 /** Reports the deployment, and calls the children that use transactions. */
@@ -50,6 +51,16 @@ public class ProbeResource {
   public String callInTransaction(@PathParam("ending") String ending) throws IOException {
     caller.run(ending.equals("commit"));
     return caller.rows();
+  }
+
+  @GET
+  @Path("audit")
+  public String audit() {
+    return Integer.toString(supervisor
+        .child(Ledger.class, "ledger-audited")
+        .within(Duration.ofMinutes(1))
+        .proxy()
+        .audit());
   }
 
   @GET

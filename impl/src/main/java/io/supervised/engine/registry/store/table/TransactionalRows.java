@@ -70,7 +70,7 @@ public final class TransactionalRows {
   public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
     Row row = row(key, entry);
     try (Connection connection = dataSource.get().getConnection()) {
-      if (!isEnlisted(connection)) {
+      if (!Enlistment.isEnlisted(connection)) {
         throw new SQLException(StoreLog.LOG.notEnlisted());
       }
       boolean updated = RowStatements.of(table, connection).updateInTransaction(row);
@@ -86,22 +86,6 @@ public final class TransactionalRows {
   private Row row(String key, byte[] entry) {
     Row row = table.row(EntryChange.write(key, entry));
     return table.terms().map(terms -> terms.attach(row, null)).orElse(row);
-  }
-
-  /**
-   * Open Liberty reports auto-commit even for an enlisted connection. JDBC forbids enabling it within a distributed transaction, whereas the
-   * call changes nothing on a connection that really commits each statement.
-   */
-  private static boolean isEnlisted(Connection connection) throws SQLException {
-    if (!connection.getAutoCommit()) {
-      return true;
-    }
-    try {
-      connection.setAutoCommit(true);
-      return false;
-    } catch (SQLException withinTransaction) {
-      return true;
-    }
   }
 
   private <V> V inOwnTransaction(TransactionRunner.Work<V> work) throws SQLException {
