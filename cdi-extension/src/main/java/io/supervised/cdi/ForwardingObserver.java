@@ -11,25 +11,35 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Observes every event with a qualifier before all other observers, and passes it on. It is not built with a configurator,
+ * A synthetic observer that passes its events on. It is not built with a configurator,
  * because Weld would then wrap its exceptions.
  */
-record ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata> target)
+record ForwardingObserver(
+    Class<?> bean,
+    Type type,
+    Set<Annotation> qualifiers,
+    int priority,
+    BiConsumer<Object, EventMetadata> target)
     implements ObserverMethod<Object> {
+
+  /** Observes every event with a qualifier before all other observers. */
+  ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata> target) {
+    this(SupervisedExtension.class, Object.class, Set.of(qualifier), Integer.MIN_VALUE, target);
+  }
 
   @Override
   public Class<?> getBeanClass() {
-    return SupervisedExtension.class;
+    return bean;
   }
 
   @Override
   public Type getObservedType() {
-    return Object.class;
+    return type;
   }
 
   @Override
   public Set<Annotation> getObservedQualifiers() {
-    return Set.of(qualifier);
+    return qualifiers;
   }
 
   @Override
@@ -44,7 +54,7 @@ record ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata
 
   @Override
   public int getPriority() {
-    return Integer.MIN_VALUE;
+    return priority;
   }
 
   @Override
