@@ -81,7 +81,7 @@
     </dependency>
     <dependency>
       <groupId>org.glassfish.jersey.containers</groupId>
-      <artifactId>jersey-container-jdk-http</artifactId>
+      <artifactId>jersey-container-grizzly2-http</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -97,6 +97,11 @@
     <dependency>
       <groupId>org.glassfish.jersey.media</groupId>
       <artifactId>jersey-media-json-binding</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jersey.media</groupId>
+      <artifactId>jersey-media-sse</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,5 +1,7 @@
 package hello.live;
 
+import io.supervised.Entities;
+import io.supervised.rest.EventStreams;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -16,13 +18,11 @@ import jakarta.ws.rs.sse.SseEventSink;
 public class PollResource {
 
   @Inject
-  PollFeed feed;
+  Entities<Poll> polls;
 
   @GET
   @Produces(MediaType.SERVER_SENT_EVENTS)
-  @SuppressWarnings("FutureReturnValueIgnored") // the browser reconnects after any end
   public void watch(@PathParam("id") String id, @Context SseEventSink sink, @Context Sse sse) {
-    feed.follow(id, result -> sink.send(sse.newEvent(result.yes() + " : " + result.no())))
-        .whenComplete((none, failure) -> sink.close());
+    EventStreams.watch(polls, id, Poll::result, sink, sse);
   }
 }

@@ -21,4 +21,11 @@ interface RestLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 2841, value = "A REST request was answered with HTTP 504: %s")
   void outcomeUnknown(String cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2845,
+      value =
+          "An event stream was closed because a value could not be read or written as JSON. Check the cause")
+  void streamFailed(@Cause Throwable cause);
 }

@@ -4,6 +4,7 @@ import io.supervised.CallerIdentity;
 import io.supervised.Entities;
 import io.supervised.EntityQuery;
 import io.supervised.QueryPage;
+import io.supervised.rest.EventStreams;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.Valid;
@@ -19,7 +20,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.sse.Sse;
+import jakarta.ws.rs.sse.SseEventSink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -90,6 +94,15 @@ public class OrderResource {
             Order::summary,
             summary -> summary.status() != Order.Status.RESERVING,
             Duration.ofSeconds(20));
+  }
+
+  /** Sends the order and each of its changes to a browser. */
+  @GET
+  @Path("{id}/events")
+  @Produces(MediaType.SERVER_SENT_EVENTS)
+  public void events(
+      @PathParam("id") @Identifier String id, @Context SseEventSink sink, @Context Sse sse) {
+    EventStreams.watch(orders, id, Order::summary, sink, sse);
   }
 
   @GET

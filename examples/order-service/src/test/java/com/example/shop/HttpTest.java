@@ -9,17 +9,22 @@ import jakarta.ws.rs.SeBootstrap;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Iterator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Jersey looks up the only CDI container, so this cluster has one node. */
 @Tag("nodes")
 @SupervisedCluster(nodes = 1, settings = "supervised.call.deadline=1m")
 class HttpTest {
 
-  private final HttpClient client = HttpClient.newHttpClient();
+  // Grizzly closes the connection after a request that offers an upgrade to HTTP/2.
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private SeBootstrap.Instance server;
 
   @BeforeEach
@@ -33,13 +38,24 @@ class HttpTest {
   }
 
   @Test
+  @Timeout(300)
   void retries_take_effect_once_and_invalid_requests_none(TestCluster cluster) throws Exception {
     for (int attempt = 0; attempt < 2; attempt++) {
       expect(200, "POST", "stock/tea", "delivery-1", "{\"quantity\":10}");
       expect(200, "PUT", "orders/1", "", "{\"sku\":\"tea\",\"quantity\":3}");
     }
     cluster.awaitDeliveries();
-    String receipt = expect(200, "POST", "orders/1/payment", "payment-1", "");
+    HttpRequest follow = HttpRequest.newBuilder(
+            server.configuration().baseUri().resolve("orders/1/events"))
+        .build();
+    String receipt;
+    try (Stream<String> lines =
+        client.send(follow, HttpResponse.BodyHandlers.ofLines()).body()) {
+      Iterator<String> events = lines.filter(line -> line.startsWith("data:")).iterator();
+      assertTrue(events.next().contains("\"status\":\"AWAITING_PAYMENT\""));
+      receipt = expect(200, "POST", "orders/1/payment", "payment-1", "");
+      assertEquals("data: " + receipt, events.next());
+    }
     assertEquals(receipt, expect(200, "POST", "orders/1/payment", "payment-1", ""));
 
     expect(409, "POST", "orders/1/payment", "payment-2", "");
@@ -47,6 +63,7 @@ class HttpTest {
     expect(400, "POST", "orders/1/payment", "", "");
     expect(400, "PUT", "orders/2", "", "{\"sku\":\"tea\",\"quantity\":-1}");
     expect(400, "PUT", "orders/2", "", "{");
+    expect(404, "GET", "orders/2/events", "", "");
     expect(404, "GET", "orders/2", "", "");
     expect(200, "GET", "orders/1/history", "", "");
     expect(204, "PUT", "stock/coffee/weekly", "", "{\"quantity\":5}");

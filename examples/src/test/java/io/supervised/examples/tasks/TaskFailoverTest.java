@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hello.jobs.BackOffice;
 import hello.jobs.Billing;
 import hello.live.Poll;
-import hello.live.PollFeed;
 import hello.saga.Offer;
 import hello.saga.Trip;
 import hello.shipping.Carrier;
@@ -24,6 +23,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Test;
       LabelJob.class,
       TaskFailoverTest.HeldCarrier.class,
       Poll.class,
-      PollFeed.class,
       Billing.class,
       TaskFailoverTest.RecordingOffice.class
     })
@@ -118,10 +117,14 @@ class TaskFailoverTest {
     cluster.node(0).supervisor().entities(Poll.class).get("tea").vote("1", true);
     TestNode host = cluster.nodeOf("poll/tea");
     TestNode survivor = cluster.another(host);
-    PollFeed feed = survivor.get(PollFeed.class);
     BlockingQueue<Poll.Result> browser = new LinkedBlockingQueue<>();
-    var stream =
-        feed.follow("tea", result -> CompletableFuture.completedStage(browser.add(result)));
+    CompletableFuture<Void> stream = new CompletableFuture<>();
+    survivor
+        .supervisor()
+        .entities(Poll.class)
+        .child("tea")
+        .watch(Poll::result)
+        .subscribe(new Browser(browser, stream));
     assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result(1, 0));
 
     host.kill();
@@ -129,6 +132,29 @@ class TaskFailoverTest {
     survivor.supervisor().entities(Poll.class).get("tea").vote("2", true);
     assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result(2, 0));
     assertThat(stream).isNotDone();
+  }
+
+  private record Browser(BlockingQueue<Poll.Result> results, CompletableFuture<Void> ended)
+      implements Flow.Subscriber<Poll.Result> {
+    @Override
+    public void onSubscribe(Flow.Subscription subscription) {
+      subscription.request(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void onNext(Poll.Result result) {
+      results.add(result);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      ended.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onComplete() {
+      ended.complete(null);
+    }
   }
 
   @Test

@@ -120,6 +120,12 @@ class OrderServiceTest {
       assertReply(node.get("orders/invalid"), 404, "no order");
       assertReply(node.send(Request.pay("large", "payment")), 409, "OUT_OF_STOCK");
       assertReply(node.as(MANAGER).get("orders/large"), 403, "another customer");
+      Eventually.holds(
+          () -> assertReply(node.firstEvent("orders/large/events"), 200, "OUT_OF_STOCK"));
+      Eventually.holds(
+          () -> assertThat(node.firstEvent("orders/invalid/events").status()).isEqualTo(404));
+      Eventually.holds(
+          () -> assertReply(node.as(MANAGER).firstEvent("orders/large/events"), 403, ""));
     }
     for (String checkout : List.of("checkout/a/", "checkout/b/")) {
       Eventually.holds(() -> assertThat(a.get(checkout + "swept").ok()).isEqualTo("true"));
@@ -178,6 +184,8 @@ class OrderServiceTest {
     assertThat(b.get("probe/transaction/rollback").ok()).isEqualTo("0 2");
     assertThat(a.get("probe/transaction/commit").ok()).isEqualTo("2 3");
     assertThat(b.get("probe/transaction/commit").ok()).isEqualTo("4 4");
+    assertThat(a.get("probe/audit").ok()).isEqualTo("1");
+    assertThat(b.get("probe/audit").ok()).isEqualTo("2");
     RollbackScenario.run(
         ending -> a.get("probe/purse/" + ending).ok(),
         ending -> b.get("probe/purse/" + ending).ok());

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Calls the application on one node.
@@ -112,6 +113,24 @@ record ShopClient(int port, String user) {
    * @throws IllegalStateException if the node does not answer
    */
   Reply sendOnce(Request request) {
+    HttpResponse<String> response = exchange(request, BodyHandlers.ofString());
+    return new Reply(response.statusCode(), response.body());
+  }
+
+  /** Opens an event stream, and leaves it after its first event or heartbeat. */
+  Reply firstEvent(String path) {
+    HttpResponse<Stream<String>> response = exchange(Request.get(path), BodyHandlers.ofLines());
+    try (Stream<String> lines = response.body()) {
+      return new Reply(
+          response.statusCode(),
+          lines
+              .filter(line -> line.startsWith("data:") || line.contains("heartbeat"))
+              .findFirst()
+              .orElse(""));
+    }
+  }
+
+  private <T> HttpResponse<T> exchange(Request request, HttpResponse.BodyHandler<T> body) {
     HttpRequest.Builder http = HttpRequest.newBuilder(uri("http", request.path()))
         .timeout(LIMIT)
         .method(request.method(), BodyPublishers.ofString(request.json()))
@@ -123,8 +142,7 @@ record ShopClient(int port, String user) {
       http.header("Authorization", login());
     }
     try {
-      HttpResponse<String> response = HTTP.send(http.build(), BodyHandlers.ofString());
-      return new Reply(response.statusCode(), response.body());
+      return HTTP.send(http.build(), body);
     } catch (IOException unreachable) {
       throw new IllegalStateException(request + ": " + unreachable, unreachable);
     } catch (InterruptedException stop) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.thread.JvmShutdown;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
@@ -149,19 +150,8 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public boolean isShuttingDown() {
-    return state.get().heldSegments().leaving() || isJvmShuttingDown();
-  }
-
-  /** After SIGTERM, a server may already have removed resources that children need. */
-  private static boolean isJvmShuttingDown() {
-    Thread probe = new Thread(() -> {}, "supervised-probe");
-    try {
-      Runtime.getRuntime().addShutdownHook(probe);
-      Runtime.getRuntime().removeShutdownHook(probe);
-      return false;
-    } catch (IllegalStateException shuttingDown) {
-      return true;
-    }
+    // after SIGTERM, a server may already have removed resources that children need
+    return state.get().heldSegments().leaving() || JvmShutdown.hasBegun();
   }
 
   @Override
