@@ -24,6 +24,13 @@ interface RestLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
+      id = 2845,
+      value =
+          "An event stream was closed because a value could not be read or written as JSON. Check the cause")
+  void streamFailed(@Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
       id = 2849,
       value =
           "A REST request was answered with HTTP 503: %s. For %d s, further requests with this reason are logged at debug level")
