@@ -69,7 +69,9 @@ class WatchPublisherTest {
   }
 
   private void verify(Method rule) throws ReflectiveOperationException {
-    if (rule.getName().startsWith("required_spec313")) { // it gives the collector only 100 ms
+    // Rule 3.13 gives the collector only 100 ms, and the TCK looks only once for the error of rule
+    // 3.9.
+    if (rule.getName().matches(".*_spec3(09|13)_.*")) {
       await()
           .atMost(TestTimeouts.SOON)
           .ignoreExceptions()
