@@ -114,6 +114,12 @@ final class ProductionCluster implements AutoCloseable {
         properties);
   }
 
+  /** Returns when the readiness probe of the node's admin endpoint answers with 200. */
+  static void awaitReadiness(ServerNode node) {
+    Questions admin = new Questions(node.port() + ADMIN_PORT);
+    Starting.holds(() -> admin.get("health/ready"));
+  }
+
   Path war() {
     return production.war();
   }

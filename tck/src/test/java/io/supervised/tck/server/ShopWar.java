@@ -20,6 +20,7 @@ import javax.tools.ToolProvider;
 final class ShopWar {
 
   private static final Path SOURCES = Path.of("../examples/order-service/src/main");
+  static final Path JAVA_SOURCES = SOURCES.resolve("java");
   private static final String CLASSES = "WEB-INF/classes/";
   private static final String SETTINGS = CLASSES + "META-INF/microprofile-config.properties";
 
@@ -32,9 +33,14 @@ final class ShopWar {
 
   /** The order service as its POM packs it, and the probes. */
   static Path orderService(Path folder) throws IOException {
+    return orderService(folder, JAVA_SOURCES);
+  }
+
+  /** The same with other Java sources. */
+  static Path orderService(Path folder, Path sources) throws IOException {
     Path war = folder.resolve("shop.war");
     try (JarFileWriter out = new JarFileWriter(war)) {
-      ClassFiles.in(compile(folder.resolve("classes"))).addTo(out, CLASSES, file -> true);
+      ClassFiles.in(compile(sources, folder.resolve("classes"))).addTo(out, CLASSES, file -> true);
       addFiles(SOURCES.resolve("resources"), CLASSES, out);
       addFiles(SOURCES.resolve("webapp"), "", out);
       ClassFiles.besides(Checkout.class).addTo(out, CLASSES, file -> true);
@@ -60,7 +66,7 @@ final class ShopWar {
     return war;
   }
 
-  private static Path compile(Path classes) throws IOException {
+  private static Path compile(Path sources, Path classes) throws IOException {
     Stream<Path> provided = Stream.of(
             "jakarta.platform:jakarta.jakartaee-web-api:10.0.0:jar",
             "org.eclipse.microprofile.config:microprofile-config-api:3.1.1:jar")
@@ -70,7 +76,7 @@ final class ShopWar {
         .collect(joining(File.pathSeparator));
     List<String> arguments = new ArrayList<>(
         List.of("-proc:none", "--release", "17", "-cp", classPath, "-d", classes.toString()));
-    files(SOURCES.resolve("java")).forEach(source -> arguments.add(source.toString()));
+    files(sources).forEach(source -> arguments.add(source.toString()));
     assertThat(ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, arguments.toArray(String[]::new)))
         .as("the exit code of javac")
