@@ -53,10 +53,8 @@ public interface SegmentChildren {
   /** Reports that an entity ends without its {@code EntityEnded}. */
   default void endNotAnnounced(String child) {}
 
-  /** As {@link io.supervised.engine.child.entity.EntityLife#expire}, but completed on the thread of the segments. */
-  default CompletionStage<Boolean> expire(String child, Token token) {
-    return CompletableFuture.completedStage(false);
-  }
+  /** As {@link io.supervised.engine.child.entity.EntityLife#expire}. */
+  default void expire(String child, Token token) {}
 
   /** Whether a child can have durable events that an activation on this node would deliver. */
   default boolean deliversEvents(String child) {

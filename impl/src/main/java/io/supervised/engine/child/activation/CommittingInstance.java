@@ -33,6 +33,7 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext {
   private final HeldEvents events = new HeldEvents(this);
   private volatile @Nullable Instance instance;
   private volatile boolean initializing = true;
+  private volatile boolean endingReported;
 
   CommittingInstance(LiveChild child, ChildHost host, CallModes modes, Creation creation) {
     this.child = child;
@@ -157,6 +158,14 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext {
   @Override
   public CompletionStage<Boolean> requestTermination() {
     return host.listener().terminate(child);
+  }
+
+  @Override
+  public void reportEnding() {
+    if (!endingReported && child.bean().entity().isPresent()) {
+      endingReported = true;
+      var unused = host.listener().ending(child).thenAccept(known -> endingReported = known);
+    }
   }
 
   @Override

@@ -42,6 +42,9 @@ public interface DeliveryContext extends CommitContext, Instance {
   /** Ends the work loop of a child that has terminated itself. */
   void stopLoop();
 
+  /** Makes the entry of an entity reveal that it has committed its termination, unless that is done. Does not block. */
+  void reportEnding();
+
   /** Makes the child's own termination take effect. Completes with whether all members know. */
   CompletionStage<Boolean> requestTermination();
 }

@@ -122,6 +122,9 @@ public final class DeliveryScheduler {
     if (ledger.terminating()) {
       context.stopLoop();
     }
+    if (ledger.terminating() && !ledger.isFinished()) {
+      context.reportEnding();
+    }
     if (inherited.isEmpty()) {
       relay.sendReleased(ledger.backlog());
     }

@@ -218,9 +218,10 @@ public final class EntityLife {
         : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(false));
   }
 
-  /** As {@link #terminateAfterEvents}, for an entity that has expired. */
-  public CompletionStage<Boolean> expire() {
-    return MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(true));
+  /** As {@link #terminateAfterEvents}, for an entity that has expired. The holder repeats it until it has committed. */
+  public void expire() {
+    var unused =
+        MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(true));
   }
 
   // ---- succession

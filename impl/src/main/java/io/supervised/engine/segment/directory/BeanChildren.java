@@ -101,7 +101,7 @@ public final class BeanChildren {
     registry.listings().forEachResident((key, entry) -> {
       if (isElsewhere(entry)) {
         find(key, entry).ifPresent(found -> placed.incrementAndGet());
-      } else if (isHome(key) && isOfBean(entry) && !exists(key, entry, false)) {
+      } else if (isHome(key) && isOfBean(entry) && !exists(key, entry)) {
         absent.add(key);
       }
     });
@@ -126,25 +126,35 @@ public final class BeanChildren {
       return Optional.empty();
     }
     return (isElsewhere(entry) ? registry.locate(key).entry() : Optional.of(entry))
-        .filter(found -> isOfBean(found) && exists(key, found, isElsewhere(entry)));
+        .filter(found -> isOfBean(found) && exists(key, found));
   }
 
   /** Reads the record only if the entry cannot be trusted without it. The start of an entity is reported once it is created. */
-  private boolean exists(String name, ChildEntry entry, boolean elsewhere) {
+  private boolean exists(String name, ChildEntry entry) {
     boolean idleTooLong = expiry.isIdleTooLong(entry);
     UUID startId = entry.desired().startId();
     boolean mayBeUncreated = OperationIds.isExplicitCreation(startId)
         && entry.child().filter(child -> child.state() == ChildState.ACTIVE).isEmpty();
-    EntityRecord record = EntityRecord.RETAINED;
-    if (entry.shouldRun() && (mayBeUncreated || Existence.mayHaveEnded(entry, idleTooLong))) {
-      OptionalInt segment = elsewhere ? registry.locate(name).segment() : OptionalInt.empty();
-      String key = segment.isPresent() ? RegistryKey.placed(segment.getAsInt(), name) : name;
-      record = EntityRecord.of(registry
-          .readState(key, Consistency.ACKNOWLEDGED)
-          .map(state -> state.stateOf(startId))
-          .orElse(Snapshot.NONE));
+    EntityRecord record =
+        entry.shouldRun() && (mayBeUncreated || Existence.mayHaveEnded(entry, idleTooLong))
+            ? recordOf(name, startId)
+            : EntityRecord.RETAINED;
+    if (record == EntityRecord.NONE) { // which a tombstone or a move leaves too
+      Optional<ChildEntry> now = registry.locate(name).entry();
+      if (!now.map(ChildEntry::decided).equals(Optional.of(entry.decided()))) {
+        return now.filter(later -> isOfBean(later) && exists(name, later)).isPresent();
+      }
     }
     return Existence.of(entry, record, idleTooLong) == Existence.ALIVE;
+  }
+
+  private EntityRecord recordOf(String name, UUID startId) {
+    OptionalInt segment = registry.locate(name).segment();
+    String key = segment.isPresent() ? RegistryKey.placed(segment.getAsInt(), name) : name;
+    return EntityRecord.of(registry
+        .readState(key, Consistency.ACKNOWLEDGED)
+        .map(state -> state.stateOf(startId))
+        .orElse(Snapshot.NONE));
   }
 
   private static boolean isElsewhere(ChildEntry entry) {

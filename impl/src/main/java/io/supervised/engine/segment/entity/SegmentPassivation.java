@@ -123,19 +123,10 @@ public record SegmentPassivation(SegmentSupervisor segment) {
             controller
                 .activation()
                 .active()
-                .ifPresent(active -> commitExpiry(child, active.token()));
+                .ifPresent(active -> children.expire(child, active.token()));
           }
           return marked;
         }));
-  }
-
-  private void commitExpiry(String child, Token activation) {
-    var unused = segment
-        .context()
-        .children()
-        .expire(child, activation)
-        .thenCompose(committed ->
-            committed ? ending(child, activation) : CompletableFuture.completedStage(false));
   }
 
   /** As {@link io.supervised.engine.child.activation.ActivationListener#ending}. */

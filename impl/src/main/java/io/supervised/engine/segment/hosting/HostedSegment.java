@@ -6,7 +6,6 @@ import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.OnDemand;
-import io.supervised.engine.child.entity.EntityLife;
 import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
@@ -242,8 +241,8 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
-  public CompletionStage<Boolean> expire(String child, Token token) {
-    return commit(child, token, EntityLife::expire);
+  public void expire(String child, Token token) {
+    children.find(child, token).ifPresent(live -> live.life().expire());
   }
 
   @Override
@@ -267,14 +266,11 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
-    return commit(child, token, life -> life.terminateAfterEvents(awaited));
-  }
 
-  private CompletionStage<Boolean> commit(
-      String child, Token token, Function<EntityLife, CompletionStage<Boolean>> end) {
     return children
         .find(child, token)
-        .map(live -> end.apply(live.life())
+        .map(live -> live.life()
+            .terminateAfterEvents(awaited)
             .handleAsync((done, failure) -> failure == null && done, threads::execute))
         .orElse(CompletableFuture.completedStage(false));
   }
