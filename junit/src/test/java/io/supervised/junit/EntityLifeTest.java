@@ -333,7 +333,7 @@ class EntityLifeTest {
     await().atMost(MINUTE).until(() -> leaving.supervisor().localChildren().isEmpty());
     notes.delete("left");
 
-    assertThat(stop).isNotDone();
+    assertThat(cluster.node(0).supervisor().nodes()).hasSize(3);
     row("left").finishesWith(List.of("first", "placed", "note deleted"));
     stop.get(1, MINUTES);
   }

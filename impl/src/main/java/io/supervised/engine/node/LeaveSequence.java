@@ -67,10 +67,10 @@ record LeaveSequence(
     }
   }
 
-  /** The next activations of the children wait for this node's observers only while it is a member, and the observers may still make calls. */
+  /** Precedes the release of the last segments, after which the next epoch removes this node. Other nodes wait for its observers only while it is a member. */
   void awaitObservers() {
     Duration timeout = configuration.childStopTimeout();
-    CompletableFuture<Void> idle = children.deliveries().observerTurns().whenIdle();
+    CompletableFuture<Void> idle = children.deliveries().observerTurns().close();
     var unused = idle.whenComplete((none, failure) -> loop.wake());
     if (!loop.awaitUninterruptibly(state -> idle.isDone(), timeout)) {
       EngineLog.LOG.observersNotEnded(node, timeout);

@@ -315,8 +315,8 @@ public final class Node {
     LeaveSequence leaving = leaveSequence();
     console.restore();
     leaving.handOff();
-    leaving.stopChildren();
     leaving.awaitObservers();
+    leaving.stopChildren();
     parts.broadcaster.flush(); // the members acknowledge the end of the calls after these events
     leaving.endCalls();
     leaving.depart();

@@ -25,6 +25,8 @@ public final class ObserverTurns {
   private volatile Function<String, CompletionStage<Boolean>> otherNodes =
       child -> CompletableFuture.completedStage(false);
 
+  private volatile boolean closed;
+
   /** Sets the question whether another member may be running an observer for a name. Its stage must not fail. Called before any child starts. */
   public void askOtherNodes(Function<String, CompletionStage<Boolean>> mayBeObserving) {
     otherNodes = mayBeObserving;
@@ -35,8 +37,14 @@ public final class ObserverTurns {
     return last.containsKey(child);
   }
 
-  /** Completes when the observers that run on this node have ended. */
-  public CompletableFuture<Void> whenIdle() {
+  /** Whether the node is leaving, so that its children leave their events to their next activations. */
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Called when the node is leaving. Completes when the observers that run on it have ended. */
+  public CompletableFuture<Void> close() {
+    closed = true;
     return CompletableFuture.allOf(last.values().toArray(CompletableFuture<?>[]::new));
   }
 

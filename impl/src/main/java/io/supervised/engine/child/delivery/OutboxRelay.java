@@ -110,9 +110,9 @@ final class OutboxRelay {
 
   private void send(Attempt attempt) {
     long begun = node.clock().millis();
-    BooleanSupplier wanted = () -> child.isRunning() && child.hasRunPermit();
+    BooleanSupplier wanted = () -> continues() && child.hasRunPermit();
     var unused = deliver(attempt.message, wanted).whenComplete((nothing, failure) -> {
-      if (failure != null && !child.isRunning()) {
+      if (failure != null && !continues()) {
         return;
       }
       Attempts failed = failure == null
@@ -125,6 +125,10 @@ final class OutboxRelay {
       }
       onResult.run();
     });
+  }
+
+  private boolean continues() {
+    return child.isRunning() && !node.observerTurns().isClosed();
   }
 
   /** An event that is no longer wanted when its turn comes fails: the next activation has it too, and may have delivered later ones. */
