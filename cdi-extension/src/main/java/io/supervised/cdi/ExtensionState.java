@@ -46,7 +46,6 @@ final class ExtensionState {
   private final Deployment deployment = runtime.deployment();
   private final SupervisedPoints points = new SupervisedPoints(deployment.types());
   private final StartupAndShutdown startupAndShutdown = new StartupAndShutdown();
-  private final ModuleStarts modules = new ModuleStarts();
 
   /** By bean class, because an observer does not know its bean before CDI 4.0, as on TomEE 9. */
   private final Map<Class<?>, Class<? extends Annotation>> scopes = new ConcurrentHashMap<>();
@@ -92,7 +91,6 @@ final class ExtensionState {
     deployment.enabled(event.getBean(), event.getAnnotated());
     if (event.getAnnotated() instanceof AnnotatedType<?> type) {
       scopes.putIfAbsent(type.getJavaClass(), event.getBean().getScope());
-      modules.see(type.getJavaClass());
     }
   }
 
@@ -107,7 +105,7 @@ final class ExtensionState {
     Class<? extends Annotation> scope = scopes.getOrDefault(bean, Dependent.class);
     if (!ofChildren && runtime.subscribe(event.getObserverMethod(), scope, usesMetadata)) {
       ClusterObservers.restrict(event, this::transactions);
-    } else if (deployment.isSupervised(bean) && method != null) {
+    } else if (deployment.isSupervised(bean)) {
       ClusterObservers.handOn(event, bean, this::supervisor);
     } else {
       ClusterObservers.guard(event, this::transactions);
@@ -133,11 +131,7 @@ final class ExtensionState {
     runtime.childPoints().publish(event, container(), runtime.beans(), this::supervisor);
     SupervisorPoints.publish(
         event, runtime.supervisorNames(), name -> supervisor().named(name));
-    modules.publish(
-        event,
-        runtime.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
-        startupAndShutdown.startup(),
-        runtime::start);
+    startupAndShutdown.publish(event, runtime::start);
     publishHealth(event, runtime.beans());
     event.addObserverMethod(new ForwardingObserver(
         ClusterWide.Literal.INSTANCE,
@@ -182,7 +176,7 @@ final class ExtensionState {
     runtime.handshake(user, hasRole);
   }
 
-  /** Called once the application context is initialized. If a module has yet to start, its own calls must not wait for it. */
+  /** Called once the application context is initialized. Observers of {@code Startup} run next, and prepare what children need. */
   void initialized() {
     try {
       runtime.initialized();
@@ -190,10 +184,10 @@ final class ExtensionState {
       supervisor().abandonStart(failed);
       throw failed;
     }
-    if (modules.prepared()) {
-      runtime.start();
-    } else {
+    if (startupAndShutdown.isStartupObserved()) {
       runtime.startWhenNeeded();
+    } else {
+      runtime.start();
     }
   }
 

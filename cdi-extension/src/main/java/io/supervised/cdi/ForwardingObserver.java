@@ -11,35 +11,25 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * A synthetic observer that passes its events on. It is not built with a configurator,
+ * Observes every event with a qualifier before all other observers, and passes it on. It is not built with a configurator,
  * because Weld would then wrap its exceptions.
  */
-record ForwardingObserver(
-    Class<?> bean,
-    Type type,
-    Set<Annotation> qualifiers,
-    int priority,
-    BiConsumer<Object, EventMetadata> target)
+record ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata> target)
     implements ObserverMethod<Object> {
-
-  /** Observes every event with a qualifier before all other observers. */
-  ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata> target) {
-    this(SupervisedExtension.class, Object.class, Set.of(qualifier), Integer.MIN_VALUE, target);
-  }
 
   @Override
   public Class<?> getBeanClass() {
-    return bean;
+    return SupervisedExtension.class;
   }
 
   @Override
   public Type getObservedType() {
-    return type;
+    return Object.class;
   }
 
   @Override
   public Set<Annotation> getObservedQualifiers() {
-    return qualifiers;
+    return Set.of(qualifier);
   }
 
   @Override
@@ -54,7 +44,7 @@ record ForwardingObserver(
 
   @Override
   public int getPriority() {
-    return priority;
+    return Integer.MIN_VALUE;
   }
 
   @Override

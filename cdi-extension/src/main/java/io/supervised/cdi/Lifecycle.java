@@ -12,13 +12,11 @@ import jakarta.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the node when the application is initialized, and starts it unless {@link ModuleStarts} is still waiting for a
- * module. Stops it at the first sign that the application is shutting down.
+ * Starts the node when the application is initialized, after the application's own observers, or after those of {@code Startup} if it has
+ * any. Stops it at the first sign that the application is shutting down.
  */
 @ApplicationScoped
 public class Lifecycle {
-
-  static final int START_PRIORITY = LIBRARY_AFTER + 900;
 
   private final @Nullable SupervisedExtension extension;
 
@@ -41,7 +39,7 @@ public class Lifecycle {
   }
 
   public void start(
-      @Observes @Priority(START_PRIORITY) @Initialized(ApplicationScoped.class) Object any) {
+      @Observes @Priority(LIBRARY_AFTER + 900) @Initialized(ApplicationScoped.class) Object any) {
     if (extension != null) {
       extension.initialized();
     }

@@ -1,9 +1,9 @@
 package io.supervised.cdi;
 
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import java.lang.reflect.Type;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +15,9 @@ final class StartupAndShutdown {
 
   private static final String STARTUP = "jakarta.enterprise.event.Startup";
   private static final String SHUTDOWN = "jakarta.enterprise.event.Shutdown";
+
+  /** Half of the maximum, since containers may compare priorities by subtraction. */
+  private static final int LAST = Integer.MAX_VALUE / 2;
 
   private @Nullable Type startup;
 
@@ -35,8 +38,19 @@ final class StartupAndShutdown {
     }
   }
 
-  /** The type of the event {@code Startup}; empty if nothing observes it. */
-  Optional<Type> startup() {
-    return Optional.ofNullable(startup);
+  boolean isStartupObserved() {
+    return startup != null;
+  }
+
+  /** Adds an observer that starts the children after all other {@code Startup} observers. */
+  void publish(AfterBeanDiscovery event, Runnable start) {
+    if (startup != null) {
+      event
+          .addObserverMethod()
+          .beanClass(SupervisedExtension.class)
+          .observedType(startup)
+          .priority(LAST)
+          .notifyWith(any -> start.run());
+    }
   }
 }
