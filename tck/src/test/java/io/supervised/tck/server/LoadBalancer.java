@@ -56,7 +56,8 @@ final class LoadBalancer {
 
   /** A node of release 2, if one is in service. */
   Target newest() {
-    List<Target> second = targets.stream().filter(target -> target.release() == 2).toList();
+    List<Target> second =
+        targets.stream().filter(target -> target.release() == 2).toList();
     return second.isEmpty() ? any() : oneOf(second);
   }
 

@@ -81,8 +81,8 @@ final class ReleaseLoad implements AutoCloseable {
 
   private void order(String id, Change change) {
     String path = "orders/" + id;
-    Map<String, String> values = new HashMap<>(
-        Map.of("sku", ShopLoad.SKU, "status", "PAID", "shipped", "STANDARD"));
+    Map<String, String> values =
+        new HashMap<>(Map.of("sku", ShopLoad.SKU, "status", "PAID", "shipped", "STANDARD"));
     if (change != Change.FIELD) {
       place(balancer.any(), id, values);
     }
@@ -124,7 +124,8 @@ final class ReleaseLoad implements AutoCloseable {
     if (target.release() == 1) {
       send(target, Request.place(id, ShopLoad.SKU, 1));
     } else {
-      String item = "{\"sku\":\"%s\",\"quantity\":1,\"note\":\"for-%s\"}".formatted(ShopLoad.SKU, id);
+      String item =
+          "{\"sku\":\"%s\",\"quantity\":1,\"note\":\"for-%s\"}".formatted(ShopLoad.SKU, id);
       send(target, new Request("PUT", "orders/" + id, "", item));
       values.put("note", "for-" + id);
     }
