@@ -9,6 +9,7 @@ import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.call.CallLog;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.SupervisorLocator;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -77,8 +78,8 @@ record ScopedEntities<T>(
 
   @Override
   public <V extends Record> Optional<V> read(String id, Class<V> view) {
-    StateView fields = bean()
-        .state()
+    SupervisedBean bean = bean();
+    StateView fields = bean.state()
         .filter(StateRules::replicatesEachCall)
         .orElseThrow(() -> QueryLog.LOG.noCommittedState(entity.name()))
         .view(view);
@@ -91,10 +92,10 @@ record ScopedEntities<T>(
     if (!node.formats().allows(READ_LEVEL)) {
       throw QueryLog.LOG.readNeedsLevel(name, node.formats().level());
     }
-    return operationsOn(node)
-        .readState(name)
-        .filter(found -> childrenOn(node).isBean(found.reply().detail()))
-        .map(Committed::snapshot)
+    return node.tryRead(name)
+        .or(() -> operationsOn(node).readState(name))
+        .filter(found -> BeanNames.all(bean).contains(found.reply().detail()))
+        .map(Committed::state)
         .filter(state -> !state.isNone())
         .map(state -> view.cast(fields.create(name, id, state, node.stateCodec())));
   }

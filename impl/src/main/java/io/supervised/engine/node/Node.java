@@ -33,11 +33,13 @@ import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.ReplicaManager;
+import io.supervised.engine.segment.Registrar.Committed;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.PlacementExplainer;
 import io.supervised.engine.segment.directory.RebalancePlanner;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.spi.ChildActivation;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -155,6 +157,11 @@ public final class Node {
 
   public FormatGate formats() {
     return parts.formats;
+  }
+
+  /** As {@link SegmentHost#tryRead}. */
+  public Optional<Committed> tryRead(String child) {
+    return parts.segments.tryRead(child);
   }
 
   public Codec stateCodec() {

@@ -6,6 +6,9 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RestoreMarker;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -48,8 +51,8 @@ public interface Registrar {
    */
   CompletionStage<Reply> find(String child);
 
-  /** As {@link #find}, with the last committed state of the child, once all members have that. Needs format level 5. */
-  CompletionStage<Committed> read(String child);
+  /** As {@link #find}, with the last committed state of the child, once all members have that, as {@link Committed#encoded}. Needs format level 5. */
+  CompletionStage<byte[]> read(String child);
 
   /** Scans the entities whose names hash to this segment, and replies once all members have the states that it has read. */
   CompletionStage<SegmentMatches> select(Selection selection);
@@ -173,18 +176,34 @@ public interface Registrar {
   /**
    * The result of {@link #read}.
    *
-   * @param version the {@code stateVersion} of the state
    * @param state without its ledger; empty unless the child is present and has committed a call
    */
-  @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, never compared
-  record Committed(Reply reply, int version, byte[] state) {
+  record Committed(Reply reply, Snapshot state) {
+    private static final int HEADER = 2 * Integer.BYTES;
 
-    public static Committed of(Reply reply, Snapshot state) {
-      return new Committed(reply, state.version(), state.bytes());
+    /** The version of the state, the length of the reply, the reply as text, and the state. An array spares both nodes a mapping by field. */
+    public byte[] encoded() {
+      byte[] text = (reply.kind().name() + " " + reply.detail()).getBytes(StandardCharsets.UTF_8);
+      return ByteBuffer.allocate(HEADER + text.length + state.bytes().length)
+          .putInt(state.version())
+          .putInt(text.length)
+          .put(text)
+          .put(state.bytes())
+          .array();
     }
 
-    public Snapshot snapshot() {
-      return new Snapshot(version, state);
+    public static Committed decoded(byte[] bytes) {
+      ByteBuffer header = ByteBuffer.wrap(bytes);
+      int version = header.getInt();
+      byte[] state = Arrays.copyOfRange(bytes, HEADER + header.getInt(), bytes.length);
+      return new Committed(replyIn(bytes), new Snapshot(version, state));
+    }
+
+    /** Decodes the reply alone. */
+    public static Reply replyIn(byte[] bytes) {
+      int length = ByteBuffer.wrap(bytes).getInt(Integer.BYTES);
+      String[] text = new String(bytes, HEADER, length, StandardCharsets.UTF_8).split(" ", 2);
+      return new Reply(Kind.valueOf(text[0]), text[1]);
     }
   }
 

@@ -71,8 +71,13 @@ public final class SerialExecutor {
    * never waits for another task. The task must not block, or need a lock that is held while one of the caller's is acquired.
    */
   public boolean dispatch(Runnable task) {
+    return tryRun(task) || execute(task);
+  }
+
+  /** As {@link #dispatch}, but never queues the task; false if it has not run. */
+  public boolean tryRun(Runnable task) {
     if (!tryEnter()) {
-      return execute(task);
+      return false;
     }
     Batch.run(() -> runAndUnlock(task));
     return true;

@@ -22,8 +22,12 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a snapshot of either format into the values of this release. Throws {@link MismatchException} if they do not fit. */
-record StateDecoder(StateRules rules, StateSerialization serialization) {
+/**
+ * Turns a snapshot of either format into the values of this release. Throws {@link MismatchException} if they do not fit.
+ *
+ * @param reusesPlans as {@link TreeBinder#withOwnPlans}
+ */
+record StateDecoder(StateRules rules, StateSerialization serialization, boolean reusesPlans) {
   /**
    * A state in the classes of this release.
    *
@@ -57,7 +61,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
       boolean oversized) {}
 
   StateDecoder(StateRules rules, Codec codec) {
-    this(rules, new StateSerialization(codec));
+    this(rules, new StateSerialization(codec), false);
   }
 
   LegacyFormat legacy() {
@@ -191,7 +195,9 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
   private Decoded bind(StateDocument document, int version, boolean edited, Target target) {
     TreeNode root = document.root();
     Shape stored = root.shape();
-    TreeBinder binder = new TreeBinder(rules.schema(), serialization, edited);
+    TreeBinder binder = reusesPlans && !edited
+        ? TreeBinder.withOwnPlans(rules.schema(), serialization)
+        : new TreeBinder(rules.schema(), serialization, edited);
     if (target.oversized()) {
       binder.shareEqualValues();
     }

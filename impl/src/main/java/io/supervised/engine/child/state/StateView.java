@@ -3,6 +3,7 @@ package io.supervised.engine.child.state;
 import io.supervised.Secret;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.mapping.DeclaredType;
@@ -107,8 +108,10 @@ public final class StateView {
   public Object create(String child, String id, Snapshot state, Codec codec) {
     @Nullable Object[] arguments = new Object[sources.length];
     try {
-      Map<Integer, @Nullable Object> values =
-          new StateDecoder(rules, codec).decode(state).values();
+      Map<Integer, @Nullable Object> values = new StateDecoder(
+              rules, new StateSerialization(codec), true)
+          .decode(state)
+          .values();
       for (int at = 0; at < sources.length; at++) {
         int field = sources[at];
         arguments[at] =

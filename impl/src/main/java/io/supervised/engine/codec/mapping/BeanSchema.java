@@ -108,7 +108,7 @@ public final class BeanSchema {
     return classes;
   }
 
-  /** The plans for reading what this release has just written. */
+  /** The plans for states that are decoded again and again: those that this release has just written, and those that callers read. */
   Map<ObjectBinder.PlanKey, ObjectBinder.Plan> ownPlans() {
     return ownPlans;
   }

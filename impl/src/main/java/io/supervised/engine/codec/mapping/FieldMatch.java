@@ -36,6 +36,13 @@ final class FieldMatch {
    */
   FieldMatch(Shape stored, Shape local, int serialFields) {
     targets = new int[stored.fields().size()];
+    if (haveSameFields(stored, local)) {
+      Arrays.setAll(targets, at -> at);
+      order = targets;
+      merged = local;
+      unknown = 0;
+      return;
+    }
     Arrays.fill(targets, -1);
     Map<String, List<Integer>> candidates = byName(local);
     byName(stored).forEach((name, from) -> {
@@ -70,6 +77,17 @@ final class FieldMatch {
     }
     merged = local.withFields(names);
     unknown = (int) IntStream.of(targets).filter(target -> target < 0).count();
+  }
+
+  /** The usual case, which needs no search. A shadowed field may have moved to another class although its stored name is the same. */
+  private static boolean haveSameFields(Shape stored, Shape local) {
+    int count = local.fields().size();
+    boolean same = stored.fields().size() == count;
+    for (int at = 0; same && at < count; at++) {
+      String name = local.fields().get(at).current();
+      same = name.equals(stored.fields().get(at).current()) && !name.startsWith(SHADOWED);
+    }
+    return same;
   }
 
   /** The name under which a field is stored after those in {@code taken}, to which it is added. */

@@ -160,7 +160,7 @@ final class RestoreCheck {
     try {
       TreeNode copy = StateDocument.read(new StateDocument(tree, Map.of()).write(Integer.MAX_VALUE))
           .root();
-      new TreeBinder(schema, serialization, false, schema.ownPlans()).bindAsWritten(copy);
+      TreeBinder.withOwnPlans(schema, serialization).bindAsWritten(copy);
       return null;
     } catch (IOException | RuntimeException | StackOverflowError unrestorable) {
       if (hashed && !adapted && unrestorable instanceof MismatchException) {

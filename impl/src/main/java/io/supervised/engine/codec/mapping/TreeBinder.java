@@ -45,6 +45,11 @@ public final class TreeBinder {
     this(schema, serialization, edited, new HashMap<>());
   }
 
+  /** A binder of unedited trees that reuses the plans of the schema, which suits only the allow-list of the schema's node. */
+  public static TreeBinder withOwnPlans(BeanSchema schema, StateSerialization serialization) {
+    return new TreeBinder(schema, serialization, false, schema.ownPlans());
+  }
+
   /** With plans that several binders of one schema and allow-list share. */
   TreeBinder(
       BeanSchema schema,

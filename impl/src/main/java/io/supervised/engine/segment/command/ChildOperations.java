@@ -10,7 +10,6 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
@@ -26,7 +25,6 @@ import io.supervised.engine.segment.memory.MemoryGuard;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -223,12 +221,12 @@ public record ChildOperations(
 
   /** As {@link #findBean}, with the last committed state of the child. */
   public Optional<Committed> readState(String child) {
-    Function<Registrar, CompletionStage<Committed>> read = registrar -> registrar.read(child);
-    List<CompletableFuture<Committed>> sent = new ArrayList<>(1);
-    // In a batch, an idle local registrar answers on this thread.
-    Batch.run(() ->
-        sent.add(follow(registrars, describeLookup(child), child, read, read, Committed::reply)));
-    return awaitLookup(child, sent.get(0), Committed::reply);
+    Function<Registrar, CompletionStage<byte[]>> read = registrar -> registrar.read(child);
+    return awaitLookup(
+            child,
+            follow(registrars, describeLookup(child), child, read, read, Committed::replyIn),
+            Committed::replyIn)
+        .map(Committed::decoded);
   }
 
   private static String describeLookup(String child) {

@@ -26,6 +26,7 @@ import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Committed;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentEnvironment;
@@ -399,6 +400,24 @@ public final class SegmentHost implements AutoCloseable {
         UNSETTLED,
         segment ->
             new SegmentRegistrar(segment).startOne(order).exceptionally(SegmentHost::failed));
+  }
+
+  /**
+   * Reads an active entity of this node on the calling thread. Empty unless its registrar is idle and has the state at once; the caller must then
+   * send the request, which can wait and follow the entity.
+   */
+  public Optional<Committed> tryRead(String child) {
+    SegmentSupervisor segment = openFor(child).orElse(null);
+    ChildEntry entry = segment == null ? null : segment.known(child);
+    if (segment == null || entry == null || !entry.shouldRun() || lacksReplica(child)) {
+      return Optional.empty();
+    }
+    CompletableFuture<Committed> answer = new CompletableFuture<>();
+    threads.decisions().tryRun(() -> {
+      var unused = new SegmentRegistrar(segment).committed(child).thenAccept(answer::complete);
+    });
+    return Optional.ofNullable(answer.getNow(null))
+        .filter(found -> found.reply().kind() == Registrar.Kind.PRESENT);
   }
 
   private static Reply failed(Throwable cause) {

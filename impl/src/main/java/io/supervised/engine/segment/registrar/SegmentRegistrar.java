@@ -187,9 +187,14 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   }
 
   @Override
-  public CompletionStage<Committed> read(String child) {
+  public CompletionStage<byte[]> read(String child) {
+    return committed(child).thenApply(Committed::encoded);
+  }
+
+  /** As {@link #read}, for a caller on this node. */
+  public CompletionStage<Committed> committed(String child) {
     Function<Throwable, Committed> failed =
-        failure -> Committed.of(failedLookup(failure), Snapshot.NONE);
+        failure -> new Committed(failedLookup(failure), Snapshot.NONE);
     return segment.resolvingOr(child, failed, () -> readNow(child).exceptionally(failed));
   }
 
@@ -198,22 +203,22 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     CompletionStage<Reply> found = segment.mayDecide() ? findNow(child) : Reply.unsettled();
     ChildEntry entry = segment.known(child);
     if (entry == null || !(entry.shouldRun() || entry.isPassivated())) {
-      return found.thenApply(reply -> Committed.of(reply, Snapshot.NONE));
+      return found.thenApply(reply -> new Committed(reply, Snapshot.NONE));
     }
     CompletionStage<Optional<Snapshot>> record =
         segment.context().storage().readCommitted(child, entry);
     return found.thenCompose(reply -> reply.kind() == Kind.PRESENT
-        ? record.thenApply(saved -> committed(reply, entry, saved))
-        : CompletableFuture.completedStage(Committed.of(reply, Snapshot.NONE)));
+        ? record.thenApply(saved -> withState(reply, entry, saved))
+        : CompletableFuture.completedStage(new Committed(reply, Snapshot.NONE)));
   }
 
-  private static Committed committed(Reply present, ChildEntry entry, Optional<Snapshot> record) {
+  private static Committed withState(Reply present, ChildEntry entry, Optional<Snapshot> record) {
     if (record.isEmpty()) {
-      return Committed.of(Reply.of(Kind.UNSETTLED), Snapshot.NONE);
+      return new Committed(Reply.of(Kind.UNSETTLED), Snapshot.NONE);
     }
     DesiredState saved = new DesiredState.SavedState(entry.desired().startId(), record.get());
     ChildEntry state = new ChildEntry(saved, entry.written(), entry.written(), null);
-    return Committed.of(
+    return new Committed(
         present, StoredEntities.visibleState(List.of(present.detail()), entry, state));
   }
 

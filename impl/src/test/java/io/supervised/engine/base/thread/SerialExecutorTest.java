@@ -59,6 +59,15 @@ class SerialExecutorTest {
   }
 
   @Test
+  void a_tried_task_is_not_queued_behind_another_one() {
+    serial.dispatch(() -> ran.add("inner ran: " + serial.tryRun(() -> ran.add("inner"))));
+    serial.execute(() -> ran.add("last"));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(ran).containsExactly("inner ran: false", "last"));
+  }
+
+  @Test
   void nothing_is_dispatched_after_the_shutdown() {
     thread.shutdown();
     assertThat(serial.dispatch(() -> ran.add("late"))).isFalse();
