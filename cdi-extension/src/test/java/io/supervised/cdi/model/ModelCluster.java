@@ -1,7 +1,6 @@
 package io.supervised.cdi.model;
 
-import static io.supervised.cdi.Patience.SOON;
-import static org.awaitility.Awaitility.await;
+import static io.supervised.cdi.model.ModelRun.soon;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.supervised.Supervisor;
@@ -15,7 +14,10 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,6 +77,10 @@ final class ModelCluster implements AutoCloseable {
         .get(bean);
   }
 
+  Class<? extends Voucher> voucherType() {
+    return nextRelease ? Voucher.Next.class : Voucher.First.class;
+  }
+
   Supervisor node(int choice) {
     return nodes.get(choice % nodes.size()).get(Supervisor.class);
   }
@@ -104,6 +110,8 @@ final class ModelCluster implements AutoCloseable {
         type(1),
         type(2),
         type(ENTITY_BEAN),
+        voucherType(),
+        Voucher.Pass.class,
         Notices.class,
         Database.class));
     advanceDeliveryClock(Duration.ZERO);
@@ -133,16 +141,54 @@ final class ModelCluster implements AutoCloseable {
     leave(choice);
   }
 
-  void restart(boolean otherRelease) {
+  void restartWithOtherRelease() {
     close();
-    nextRelease ^= otherRelease;
+    switchRelease();
     join();
+  }
+
+  private void switchRelease() {
+    nextRelease = !nextRelease;
+    if (nextRelease) {
+      Voucher.Next.DEPLOYMENTS.incrementAndGet();
+    }
+  }
+
+  boolean hasTables() {
+    return inDatabase;
+  }
+
+  /** Copies a table, if the store has tables. */
+  void dump(String table) {
+    execute("DROP TABLE IF EXISTS dump; CREATE TABLE dump AS SELECT * FROM " + table);
+  }
+
+  /** Stops all nodes, puts the {@link #dump} back, and starts one. */
+  void restartRestoring(String table) {
+    close();
+    execute("DELETE FROM " + table + "; INSERT INTO " + table + " SELECT * FROM dump");
+    join();
+  }
+
+  private void execute(String sql) {
+    if (inDatabase) {
+      try (Connection connection = DriverManager.getConnection(Database.url);
+          Statement statement = connection.createStatement()) {
+        statement.execute(sql);
+      } catch (SQLException failed) {
+        throw new IllegalStateException(failed);
+      }
+    }
   }
 
   /** A node of the other release joins, and the present ones leave. */
   void roll() {
-    nextRelease = !nextRelease;
+    switchRelease();
     join();
+    leaveAllButLast();
+  }
+
+  void leaveAllButLast() {
     while (nodes.size() > 1) {
       leave(0);
     }
@@ -168,8 +214,7 @@ final class ModelCluster implements AutoCloseable {
   }
 
   void awaitPassivation() {
-    await()
-        .atMost(SOON)
+    soon()
         .until(() -> nodes.stream()
             .allMatch(node -> node.supervisor().countChildren() == 0
                 && node.supervisor().localChildren().isEmpty()));
@@ -189,8 +234,7 @@ final class ModelCluster implements AutoCloseable {
   }
 
   private void awaitMembers() {
-    await()
-        .atMost(SOON)
+    soon()
         .until(() -> nodes.stream()
             .allMatch(node -> node.supervisor().nodes().size() == nodes.size()
                 && node.supervisor().hasQuorum()));

@@ -40,6 +40,7 @@ import org.awaitility.core.ConditionFactory;
  */
 final class ModelRun {
   private final ModelCluster cluster;
+  private final VoucherRun vouchers;
   private final Map<String, Expected> model = new TreeMap<>();
 
   private final Map<String, ItemWatch> watches = new HashMap<>();
@@ -61,12 +62,19 @@ final class ModelRun {
 
   ModelRun(ModelCluster cluster) {
     this.cluster = cluster;
+    this.vouchers = new VoucherRun(cluster);
     Notices.RECORDED.clear();
   }
 
   void apply(Step step) {
     long dropped = cluster.droppedMessages();
-    perform(step);
+    if (step.child().isEmpty()) {
+      vouchers.renewPass(step.value());
+      perform(step);
+      vouchers.checkQueries(step.value());
+    } else {
+      perform(step);
+    }
     awaitPublished();
     checkWatches();
     assertThat(cluster.notices()).as("unexpected events").allMatch(List::isEmpty);
@@ -243,6 +251,7 @@ final class ModelRun {
       case RESTART -> needsChild(name, () -> node.restartChild(name));
       case MOVE ->
         needsChild(name, () -> node.move(name, cluster.node(value).localNode().name()));
+      case ISSUE, ISSUE_IN_VAIN, TOP_UP, REDEEM, SLOW_OBSERVER -> vouchers.perform(step);
       case PASSIVATE -> passivate(node);
       case JOIN -> cluster.join();
       case LEAVE -> {
@@ -250,9 +259,27 @@ final class ModelRun {
         withPendingDeliveries(() -> cluster.leave(value), value);
       }
       case KILL -> kill(node, value);
-      case FULL_RESTART -> withPendingDeliveries(() -> cluster.restart(false), value);
+      case FULL_RESTART -> {
+        cluster.dump("supervised_index");
+        var unused = vouchers.changeSome(value);
+        withPendingDeliveries(() -> cluster.restartRestoring("supervised_index"), value);
+      }
+      case RESTORE_ENTRIES -> restoreEntries(node, value);
       case ROLLING_RELEASE -> release(cluster::roll, value);
-      case NEW_RELEASE -> release(() -> cluster.restart(true), value);
+      case NEW_RELEASE -> release(cluster::restartWithOtherRelease, value);
+    }
+  }
+
+  /** The restore undoes the changes since the dump, which the index table still has. */
+  private void restoreEntries(Supervisor node, int value) {
+    passivate(node);
+    if (cluster.hasTables()) {
+      cluster.leaveAllButLast();
+      cluster.dump("supervised_entry");
+      Runnable undo = vouchers.changeSome(value);
+      cluster.restartRestoring("supervised_entry");
+      undo.run();
+      listEntities(cluster.node(0));
     }
   }
 
@@ -484,7 +511,7 @@ final class ModelRun {
     soon().until(() -> !cluster.knows(name));
   }
 
-  private static ConditionFactory soon() {
+  static ConditionFactory soon() {
     return await().atMost(SOON).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10));
   }
 
@@ -570,6 +597,7 @@ final class ModelRun {
     cluster.awaitArchived();
     assertThat(node.passivatedChildren(null, Integer.MAX_VALUE).children())
         .extracting(PassivatedChild::name)
+        .filteredOn(name -> !VoucherRun.covers(name))
         .containsExactlyInAnyOrderElementsOf(model.keySet());
     listEntities(node);
   }

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 record Step(Operation operation, String child, int value) {
   private static final int CHILDREN = 10;
   private static final int ENTITIES = 3;
+  private static final int VOUCHERS = 12;
   private static final int STEPS_PER_PHASE = 50;
+  private static final int VOUCHER_STEPS_PER_PHASE = 6;
 
   enum Operation {
     CALL,
@@ -55,13 +57,19 @@ record Step(Operation operation, String child, int value) {
     TERMINATE,
     RESTART,
     MOVE,
+    ISSUE,
+    ISSUE_IN_VAIN,
+    TOP_UP,
+    REDEEM,
+    SLOW_OBSERVER,
     PASSIVATE,
     JOIN,
     LEAVE,
     KILL,
     FULL_RESTART,
     ROLLING_RELEASE,
-    NEW_RELEASE
+    NEW_RELEASE,
+    RESTORE_ENTRIES
   }
 
   /** Operations on the cluster take seconds, so a sequence has each of them about once, in random order, between many others. */
@@ -69,32 +77,61 @@ record Step(Operation operation, String child, int value) {
     Random random = new Random(seed);
     List<Operation> onCluster =
         new ArrayList<>(EnumSet.range(Operation.PASSIVATE, Operation.NEW_RELEASE));
-    onCluster.add(Operation.PASSIVATE);
+    onCluster.add(Operation.RESTORE_ENTRIES);
     onCluster.add(Operation.ROLLING_RELEASE); // three deployments: release 2, 1 and 2 again
     Collections.shuffle(onCluster, random);
-    return sequence(random, onCluster);
+    return sequence(random, new Random(~seed), onCluster);
   }
 
   /** A shorter sequence that needs only one node. */
   static List<Step> onOneNode(long seed) {
-    return sequence(new Random(seed), List.of(Operation.PASSIVATE, Operation.NEW_RELEASE));
+    return sequence(
+        new Random(seed), new Random(~seed), List.of(Operation.PASSIVATE, Operation.NEW_RELEASE));
   }
 
-  private static List<Step> sequence(Random random, List<Operation> onCluster) {
+  private static List<Step> sequence(Random random, Random ofVouchers, List<Operation> onCluster) {
     List<Operation> onChildren = List.copyOf(EnumSet.range(Operation.CALL, Operation.MOVE));
     List<Step> steps = new ArrayList<>();
+    // No drawn step has this id, so its state lacks the field of the next release.
+    steps.add(new Step(Operation.ISSUE, VoucherRun.PREFIX + "unused", 1));
     for (Operation phaseEnd : onCluster) {
       for (int i = 0; i < STEPS_PER_PHASE; i++) {
         steps.add(draw(random, onChildren, random.nextInt(CHILDREN)));
       }
+      steps.addAll(onVouchers(ofVouchers));
       steps.addAll(crashAfterCall(random));
       steps.add(new Step(phaseEnd, "", random.nextInt(1_000)));
-      if (phaseEnd == Operation.PASSIVATE) {
+      if (phaseEnd == Operation.PASSIVATE || phaseEnd == Operation.RESTORE_ENTRIES) {
         steps.addAll(startsAndForeignCalls(random));
       }
     }
     IntStream.range(0, CHILDREN)
         .forEach(child -> steps.add(new Step(Operation.READ, name(child), child)));
+    return steps;
+  }
+
+  /**
+   * The slow observer has an id of its own, because an entity that takes
+   * over events exists even if its creating call fails.
+   */
+  private static List<Step> onVouchers(Random random) {
+    List<Operation> choices = List.of(
+        Operation.ISSUE,
+        Operation.ISSUE,
+        Operation.ISSUE_IN_VAIN,
+        Operation.TOP_UP,
+        Operation.REDEEM);
+    List<Step> steps = new ArrayList<>();
+    for (int i = 0; i < VOUCHER_STEPS_PER_PHASE; i++) {
+      steps.add(new Step(
+          choices.get(random.nextInt(choices.size())),
+          VoucherRun.PREFIX + random.nextInt(VOUCHERS),
+          random.nextInt(1_000)));
+    }
+    if (random.nextInt(3) == 0) {
+      steps.add(
+          new Step(Operation.SLOW_OBSERVER, VoucherRun.PREFIX + "slow", random.nextInt(1_000)));
+    }
     return steps;
   }
 
