@@ -63,6 +63,8 @@
     <lincheck.version>3.7</lincheck.version>
     <asm.version>9.9.1</asm.version>
     <h2.version>2.5.252</h2.version>
+    <!-- 10.17 needs Java 21 -->
+    <derby.version>10.16.1.1</derby.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <mysql.version>9.4.0</mysql.version>
@@ -245,6 +247,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.derby</groupId>
+        <artifactId>derby</artifactId>
+        <version>${derby.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

@@ -51,6 +51,7 @@ import picocli.CommandLine.ScopeType;
       BackupCommands.Verify.class,
       BackupCommands.Restore.class,
       ScriptCommands.Schema.class,
+      CheckStoreCommand.class,
       ScriptCommands.Completion.class,
     })
 final class RootCommand {

@@ -68,6 +68,43 @@ public interface DatabaseLog extends BasicLogger {
           + " or complete the rolling restart that changes them")
   String mixedStores(String membersByKind);
 
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4506,
+      value =
+          "The database %s is untested, and gets the dialect '%s'. %s. Run 'supervised check-store' on it before you rely on it")
+  void untested(String product, Dialect dialect, String lacks);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "It has no index table, so each query of entities reads all entities of its type. A frozen node keeps its row locks, which"
+              + " can stop the store, until the server ends its session")
+  String untestedLacks();
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4507,
+      value =
+          "The column content of table supervised_entry holds only %d bytes, so the database rejects larger states. Enlarge it"
+              + " with: ALTER TABLE supervised_entry ALTER COLUMN content SET DATA TYPE %s")
+  void smallColumn(int bytes, String type);
+
+  @Message(
+      id = 4508,
+      value =
+          "No JDBC driver accepts the URL. Check the URL, and name the driver's jar files with --driver")
+  String noDriver();
+
+  @Message(
+      id = 4509,
+      value =
+          "Cannot connect to the database: %s. Check the URL, the user, the password and the driver's jar files")
+  String notConnected(String reason);
+
+  @Message(id = 4510, value = "These scratch tables could not be removed: %s. Drop them by hand")
+  String scratchTablesLeft(String tables);
+
   @Message(
       id = Message.NONE,
       value = ". The connection probably passes through PgBouncer in transaction mode: add"

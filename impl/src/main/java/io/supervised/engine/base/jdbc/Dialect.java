@@ -12,8 +12,8 @@ public enum Dialect {
   SQLSERVER("Microsoft SQL Server", "VARBINARY(MAX)", " COLLATE Latin1_General_100_BIN2"),
   ORACLE("Oracle", "BLOB", ""),
   H2("H2", "BLOB", ""),
-  /** Used for every other database. */
-  STANDARD("", "BLOB", "");
+  /** Used for every other database. Without a size, a {@code BLOB} of Db2 holds 1 MiB. */
+  STANDARD("", "BLOB(1G)", "");
 
   private final String product;
   private final String bytesType;
@@ -60,6 +60,11 @@ public enum Dialect {
   /** Makes a text sort by the rules by which it compares. Oracle otherwise sorts by the client's language, and compares in binary. */
   public String comparable(String text) {
     return this == ORACLE ? "NLSSORT(" + text + ", 'NLS_SORT=BINARY')" : text;
+  }
+
+  /** Whether the tests run on the databases that get this dialect. */
+  public boolean isTested() {
+    return this != SQLSERVER && this != ORACLE && this != STANDARD;
   }
 
   /** Whether queries of entities use {@link Tables#INDEX}. */

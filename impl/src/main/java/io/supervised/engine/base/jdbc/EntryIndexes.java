@@ -63,7 +63,9 @@ public final class EntryIndexes {
 
   /** The statements that index a new table, or with {@code upgrade}, that add the columns and indexes to a table that is in use. */
   public static String script(Dialect dialect, boolean upgrade) {
-    return (upgrade ? BriefLockWait.script(dialect, alter(dialect)) : "")
+    return alter(dialect, upgrade ? COLUMNS : List.of()).stream()
+            .map(ddl -> BriefLockWait.script(dialect, ddl))
+            .collect(Collectors.joining())
         + INDEXES.stream()
             .map(index -> index.create(dialect, upgrade))
             .map(ddl -> upgrade && blocksWhileWaiting(dialect)
@@ -95,17 +97,26 @@ public final class EntryIndexes {
     return dialect != Dialect.POSTGRESQL;
   }
 
-  private static String alter(Dialect dialect) {
-    return "ALTER TABLE supervised_entry ADD "
+  /** Standard SQL adds one column in each statement. */
+  private static List<String> alter(Dialect dialect, List<String> columns) {
+    String add = "ALTER TABLE supervised_entry ADD ";
+    if (dialect == Dialect.STANDARD || columns.isEmpty()) {
+      return columns.stream().map(column -> add + column).toList();
+    }
+    return List.of(add
         + switch (dialect) {
-          case POSTGRESQL -> String.join(", ADD ", COLUMNS);
-          case SQLSERVER -> String.join(", ", COLUMNS);
-          default -> "(" + String.join(", ", COLUMNS) + ")";
-        };
+          case POSTGRESQL -> String.join(", ADD ", columns);
+          case SQLSERVER -> String.join(", ", columns);
+          default -> "(" + String.join(", ", columns) + ")";
+        });
   }
 
   /** Causes no error in the database's log if the columns are missing, and works in a transaction. */
   public static boolean hasColumns(Connection connection) throws SQLException {
+    return missingColumns(connection).isEmpty();
+  }
+
+  private static List<String> missingColumns(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet none = statement.executeQuery("SELECT * FROM supervised_entry WHERE 1 = 0")) {
       Set<String> names = new HashSet<>();
@@ -113,14 +124,15 @@ public final class EntryIndexes {
         names.add(none.getMetaData().getColumnLabel(column).toLowerCase(Locale.ROOT));
       }
       return COLUMNS.stream()
-          .allMatch(column -> names.contains(column.substring(0, column.indexOf(' '))));
+          .filter(column -> !names.contains(column.substring(0, column.indexOf(' '))))
+          .toList();
     }
   }
 
   /** Adds the columns if they are missing. Waits only briefly for the lock, since all writes queue behind the statement. */
   public static void addColumns(Connection connection) throws SQLException {
-    if (!hasColumns(connection)) {
-      BriefLockWait.execute(connection, alter(Dialect.of(connection)));
+    for (String ddl : alter(Dialect.of(connection), missingColumns(connection))) {
+      BriefLockWait.execute(connection, ddl);
     }
   }
 

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Prepares all tables of a starting node at once, so that a single error names every table that it cannot use. */
@@ -23,11 +25,12 @@ public final class SchemaCheck {
   public static void run(List<SharedDatabase> databases, String threadName) {
     Map<DatabaseRole, CompletableFuture<List<UnusableTableException>>> results =
         new LinkedHashMap<>();
+    Set<String> untested = ConcurrentHashMap.newKeySet();
     for (SharedDatabase database : databases) {
       results.put(
           database.role(),
           CompletableFuture.supplyAsync(
-              () -> prepare(database),
+              () -> prepare(database, untested),
               task -> DaemonThreads.create(task, threadName).start()));
     }
     if (results.entrySet().stream()
@@ -45,9 +48,10 @@ public final class SchemaCheck {
             .collect(Collectors.joining()));
   }
 
-  private static List<UnusableTableException> prepare(SharedDatabase database) {
+  private static List<UnusableTableException> prepare(
+      SharedDatabase database, Set<String> untested) {
     try {
-      return database.prepare(LIMIT);
+      return database.prepare(LIMIT, untested);
     } catch (Exception unreachable) {
       // the store, discovery and the tie-breaker each report an outage when they start
       DatabaseLog.LOG.debugf(

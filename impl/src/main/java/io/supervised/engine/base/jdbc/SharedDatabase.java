@@ -1,11 +1,15 @@
 package io.supervised.engine.base.jdbc;
 
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -16,6 +20,8 @@ public final class SharedDatabase {
 
   private static final Pattern IN_PROCESS = Pattern.compile(
       "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:|duckdb:)");
+
+  private static final int CONTENT_BYTES = 1_000_000_000;
 
   private final DatabaseRole role;
   private final TransactionRunner transactions;
@@ -40,11 +46,20 @@ public final class SharedDatabase {
     return role;
   }
 
-  /** Creates the missing tables, and returns those that remain unusable. Warns if the database is in this process. */
-  List<UnusableTableException> prepare(Duration limit) throws Exception {
+  /**
+   * Creates the missing tables, and returns those that remain unusable. Warns if the database is in this process, is untested, or limits states.
+   *
+   * @param reported the untested products of which the node has warned, shared by all roles
+   */
+  List<UnusableTableException> prepare(Duration limit, Set<String> reported) throws Exception {
     return transactions.withoutSetup(limit, connection -> {
+      Dialect dialect = Dialect.of(connection);
+      String product = connection.getMetaData().getDatabaseProductName();
+      if (!dialect.isTested() && reported.add(product)) {
+        DatabaseLog.LOG.untested(product, dialect, DatabaseLog.LOG.untestedLacks());
+      }
       if (isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
-        DatabaseLog.LOG.inProcess(role.key(), connection.getMetaData().getDatabaseProductName());
+        DatabaseLog.LOG.inProcess(role.key(), product);
       }
       List<UnusableTableException> unusable = new ArrayList<>();
       for (TableDefinition table : role.tables()) {
@@ -54,8 +69,22 @@ public final class SharedDatabase {
           unusable.add(failed);
         }
       }
+      if (dialect == Dialect.STANDARD && role == DatabaseRole.STORE && unusable.isEmpty()) {
+        warnOfSmallColumn(connection);
+      }
       return unusable;
     });
+  }
+
+  /** Earlier releases created the column with the database's default size. */
+  private static void warnOfSmallColumn(Connection connection) throws SQLException {
+    try (Statement query = connection.createStatement();
+        ResultSet none = query.executeQuery("SELECT content FROM supervised_entry WHERE 1 = 0")) {
+      int bytes = none.getMetaData().getPrecision(1);
+      if (bytes > 0 && bytes < CONTENT_BYTES) {
+        DatabaseLog.LOG.smallColumn(bytes, Dialect.STANDARD.bytesType());
+      }
+    }
   }
 
   /** The names of those tables of the role that have no primary key. */

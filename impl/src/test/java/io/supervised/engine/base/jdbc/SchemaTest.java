@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.admin.cli.CheckStoreCommandTest;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
@@ -74,6 +75,7 @@ class SchemaTest {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       runScript(kind.name(), server.source());
       assertThatMarksWork(server.source());
+      CheckStoreCommandTest.passesWithoutNamingRealTables(server.pool());
       assertThatMissingKeyIsFound(
           server.source(),
           kind == DatabaseKind.POSTGRESQL
@@ -112,6 +114,48 @@ class SchemaTest {
   void sql_server_compares_ids_with_a_windows_collation() {
     assertThat(Tables.ENTRY.create(Dialect.SQLSERVER))
         .contains("id VARCHAR(64) COLLATE Latin1_General_100_BIN2 NOT NULL PRIMARY KEY");
+  }
+
+  @Test
+  void the_standard_script_sizes_the_column_and_an_untested_database_gets_one_warning()
+      throws Exception {
+    LogCapture log = new LogCapture("io.supervised.store");
+    try (TestDatabase derby = TestDatabase.derby()) {
+      runScript("standard", derby.source());
+      assertThat(output.toString(UTF_8)).contains("content BLOB(1G) NOT NULL");
+      assertThatMarksWork(derby.source());
+
+      SchemaCheck.run(inAllRoles(derby.source()).subList(0, 2), "schema");
+
+      assertThat(log.with("SUPV04506"))
+          .singleElement()
+          .asString()
+          .contains("Apache Derby", "check-store");
+      assertThat(log.with("SUPV04507")).isEmpty();
+    } finally {
+      log.close();
+    }
+  }
+
+  @Test
+  void a_standard_table_with_a_small_column_gets_a_warning_and_can_be_upgraded_in_steps()
+      throws Exception {
+    LogCapture log = new LogCapture("io.supervised.store");
+    try (TestDatabase derby = TestDatabase.derby();
+        Connection connection = derby.source().getConnection()) {
+      derby.execute("CREATE TABLE supervised_entry (id VARCHAR(64) NOT NULL PRIMARY KEY,"
+          + " cluster_name VARCHAR(200), newness VARCHAR(200), content BLOB(1M), status INTEGER)");
+
+      SchemaCheck.run(List.of(new SharedDatabase(DatabaseRole.STORE, derby::source)), "schema");
+      EntryIndexes.addColumns(connection);
+
+      assertThat(EntryIndexes.hasColumns(connection)).isTrue();
+      String warning = log.with("SUPV04507").get(0);
+      assertThat(warning).contains("1048576");
+      derby.execute(warning.substring(warning.indexOf("ALTER TABLE")));
+    } finally {
+      log.close();
+    }
   }
 
   @Test

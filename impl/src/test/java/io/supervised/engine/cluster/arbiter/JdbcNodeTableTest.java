@@ -35,6 +35,13 @@ class JdbcNodeTableTest {
     }
   }
 
+  @Test
+  void derby_keeps_the_contract() throws Exception {
+    try (TestDatabase database = TestDatabase.derby()) {
+      assertContract(database.source());
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   @Tag("processes")

@@ -30,11 +30,15 @@ class JdbcTieBreakerTest {
   private static final ClusterHalf LEFT = new ClusterHalf(1);
   private static final ClusterHalf RIGHT = new ClusterHalf(2);
 
-  private final TestDatabase database = new TestDatabase();
+  private final TestDatabase database = createDatabase();
   private final JdbcTieBreaker tieBreaker = client();
 
   private JdbcTieBreaker client() {
     return new JdbcTieBreaker(database::source, "shop", SOON);
+  }
+
+  TestDatabase createDatabase() {
+    return new TestDatabase();
   }
 
   @AfterEach

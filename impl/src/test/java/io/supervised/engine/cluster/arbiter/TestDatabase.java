@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.arbiter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Queue;
@@ -14,10 +15,38 @@ import org.h2.jdbcx.JdbcDataSource;
 /** A private in-memory database. */
 public final class TestDatabase implements AutoCloseable {
 
-  private final JdbcDataSource source = new JdbcDataSource();
+  private static final String DERBY = "jdbc:derby:memory:";
 
+  private final String url;
+  private final DataSource source;
+
+  /** Creates an H2 database. */
   public TestDatabase() {
-    source.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=20000");
+    url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=20000";
+    JdbcDataSource h2 = new JdbcDataSource();
+    h2.setURL(url);
+    source = h2;
+  }
+
+  private TestDatabase(String url) {
+    this.url = url;
+    this.source = sourceOf(() -> DriverManager.getConnection(url));
+  }
+
+  /** Creates a Derby database, which gets the standard dialect. */
+  public static TestDatabase derby() {
+    System.setProperty("derby.stream.error.file", "target/derby.log");
+    String url = DERBY + UUID.randomUUID();
+    try {
+      DriverManager.getConnection(url + ";create=true").close();
+    } catch (SQLException failed) {
+      throw new IllegalStateException(failed);
+    }
+    return new TestDatabase(url);
+  }
+
+  public String url() {
+    return url;
   }
 
   /** A data source that opens a new connection for each request. */
@@ -95,6 +124,16 @@ public final class TestDatabase implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    execute("SHUTDOWN");
+    if (!url.startsWith(DERBY)) {
+      execute("SHUTDOWN");
+      return;
+    }
+    try {
+      DriverManager.getConnection(url + ";drop=true").close();
+    } catch (SQLException dropped) {
+      if (!"08006".equals(dropped.getSQLState())) { // Derby reports success with this state
+        throw dropped;
+      }
+    }
   }
 }

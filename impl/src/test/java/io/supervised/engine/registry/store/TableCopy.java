@@ -1,5 +1,6 @@
 package io.supervised.engine.registry.store;
 
+import io.supervised.engine.base.jdbc.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,7 +14,18 @@ public final class TableCopy {
   /** Copies the table as it is now. */
   public TableCopy(DataSource source) throws SQLException {
     this.source = source;
-    execute("CREATE TABLE lagging AS SELECT * FROM supervised_entry");
+    String create = "CREATE TABLE lagging AS SELECT * FROM supervised_entry";
+    if (isStandard()) { // Derby copies only the definition
+      execute(create + " WITH NO DATA", "INSERT INTO lagging SELECT * FROM supervised_entry");
+    } else {
+      execute(create);
+    }
+  }
+
+  private boolean isStandard() throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      return Dialect.of(connection) == Dialect.STANDARD;
+    }
   }
 
   /** Replaces all rows with those of the copy at once. */

@@ -124,7 +124,7 @@ final class TableMigration {
   }
 
   /** Pages by the primary key alone, so that the plan does not depend on statistics of the new columns. Returns false after the last page. */
-  private boolean indexPage(Connection connection) throws SQLException {
+  boolean indexPage(Connection connection) throws SQLException {
     List<String> ids = new ArrayList<>();
     Dialect dialect = Dialect.of(connection);
     String id = dialect.comparable("id");

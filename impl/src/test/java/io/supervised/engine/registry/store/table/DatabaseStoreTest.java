@@ -19,7 +19,11 @@ class DatabaseStoreTest {
   private static final byte[] OLD = TestFrames.running(9);
   private static final byte[] NEW = TestFrames.running(10);
 
-  private final TestDatabase database = new TestDatabase();
+  private final TestDatabase database = createDatabase();
+
+  TestDatabase createDatabase() {
+    return new TestDatabase();
+  }
 
   @AfterEach
   void close() throws SQLException {
@@ -47,7 +51,7 @@ class DatabaseStoreTest {
   void a_row_of_the_first_format_is_read() throws Exception {
     store("shop", 64).open("a");
     database.execute("INSERT INTO supervised_entry (id, cluster_name, newness, content)"
-        + " VALUES ('any', 'shop', '0', X'0000000100000040000000046361727407')");
+        + " VALUES ('any', 'shop', '0', CAST(X'0000000100000040000000046361727407' AS BLOB))");
     assertThat(store("shop", 64).open("a")).containsOnly(Map.entry("cart", new byte[] {7}));
   }
 

@@ -113,6 +113,17 @@ class TableArchiveTest {
     }
   }
 
+  @Test
+  void the_standard_dialect_indexes_a_released_table() throws Exception {
+    try (TestDatabase derby = TestDatabase.derby()) {
+      migratesAndAnswers(derby.source());
+      countsByName(derby.source());
+      lossIsReported(derby.source());
+      frozenNodeRevivesNothing(derby.source());
+      stores.forEach(Store::close);
+    }
+  }
+
   /** A dump is open while a node, and then the script, alter a table with large states. */
   private void maintenanceStopsNoWrite(DataSource source) throws Exception {
     Map<String, byte[]> large = new HashMap<>();
