@@ -70,7 +70,11 @@ class UnacknowledgedDeletionTest {
       database = created;
       try (Application node = Application.start(
           TestPorts.draw(),
-          Map.of("supervised.store.data-source", "store", "supervised.store.on-failure", "refuse"),
+          Map.of(
+              "supervised.store.data-source", "store",
+              "supervised.store.on-failure", "refuse",
+              "supervised.store.timeout", "1m",
+              "supervised.call.deadline", "3m"),
           Memo.class,
           Database.class)) {
         Entities<Memo> memos = node.supervisor().entities(Memo.class);
