@@ -3,6 +3,7 @@ package io.supervised.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Child;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.junit.DurableEventsTest.History;
 import io.supervised.junit.DurableEventsTest.Parcel;
 import java.time.Duration;
@@ -32,5 +33,7 @@ class FormatLevelTest {
     parcel.run(Parcel::scan); // fires a durable event
 
     assertThat(scanned).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
+    assertThat(cluster.node(0).get(ClusterSupervisor.class).problems().affectedByKind())
+        .containsKey("format-level-low");
   }
 }

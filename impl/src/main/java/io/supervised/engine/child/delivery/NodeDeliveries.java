@@ -96,6 +96,7 @@ public final class NodeDeliveries {
   private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
   private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
+  private volatile @Nullable Instant weakenedSince;
   private @Nullable Instant parkedSince;
 
   public NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
@@ -145,7 +146,19 @@ public final class NodeDeliveries {
   }
 
   boolean storesLifeFacts() {
-    return rollout.allows(LifeFacts.LEVEL);
+    boolean allowed = rollout.allows(LifeFacts.LEVEL);
+    if (!allowed && weakenedSince == null) {
+      weakenedSince = clock.instant();
+    }
+    return allowed;
+  }
+
+  /** Listed only once a child has needed what the format level lacks, so that an application without durable events is not alarmed. */
+  private Optional<Problem> weakened() {
+    return Optional.ofNullable(weakenedSince)
+        .filter(any -> !rollout.allows(LifeFacts.LEVEL))
+        .map(since ->
+            new Problem("format-level-low", LedgerLog.LOG.levelTooLow(LifeFacts.LEVEL), 1, since));
   }
 
   public DurableObservers observers() {
@@ -319,6 +332,7 @@ public final class NodeDeliveries {
             droppedMessages.problem(),
             overflows.problem(),
             stranded.get(),
+            weakened(),
             evictedKeys.problem(),
             missingPages.problem())
         .flatMap(Optional::stream)
