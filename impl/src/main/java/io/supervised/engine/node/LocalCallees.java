@@ -1,13 +1,11 @@
 package io.supervised.engine.node;
 
-import io.supervised.ChildState;
 import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.node.watch.VersionReader;
-import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.util.Optional;
@@ -54,9 +52,8 @@ record LocalCallees(
         && !RegistrarNames.isRegistrar(name)
         && (segments.lacks(name)
             || segments
-                .entry(name)
-                .flatMap(ChildEntry::child)
-                .filter(child -> child.state() == ChildState.STARTING)
+                .openFor(name)
+                .filter(segment -> segment.isStarting(name))
                 .isPresent());
   }
 

@@ -23,6 +23,11 @@ public record CommitTargets(Owners owners, Supplier<Storage> storage, Supplier<G
      */
     boolean write(String key, byte[] entry, Outcome outcome);
 
+    /** As {@link #write}, for the entry of a child and its state in one frame. An owner applies the state only after the entry. */
+    default boolean writeWithState(String key, byte[] entry, byte[] state, Outcome outcome) {
+      return false;
+    }
+
     /** Whether every write of a key may be direct. It must then be removed directly too, since nothing orders the two paths. */
     default boolean covers(String key) {
       return true;

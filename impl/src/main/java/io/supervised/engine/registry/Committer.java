@@ -1,6 +1,8 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.core.member.GridView;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Committer implements AutoCloseable {
 
   private final GridWriter grid;
+  private final LongAdder directWrites = new LongAdder();
   private volatile @Nullable Destination destination;
 
   private record Destination(CommitTargets targets, WriteListener listener) {}
@@ -52,10 +55,8 @@ public final class Committer implements AutoCloseable {
     if (entry.isUnreadable()) {
       return;
     }
-    Destination opened = destination;
-    if (opened == null
-        || !opened.targets().owners().covers(key)
-        || grid.isWriting(RegistryKey.childOf(key))) {
+    Destination opened = directlyTo(key);
+    if (opened == null) {
       grid.put(key, entry);
       return;
     }
@@ -66,6 +67,43 @@ public final class Committer implements AutoCloseable {
     } catch (RuntimeException | Error failure) {
       grid.retry(key, entry, failure);
     }
+  }
+
+  /**
+   * Commits the tombstone of an entity and its {@link DeletionMark} in one frame, with one confirmation from each owner. The listener receives an
+   * outcome for each of the two keys. Through Infinispan they are two writes.
+   */
+  public void commit(String key, ChildEntry tombstone, ChildEntry mark) {
+    String stateKey = RegistryKey.stateOf(key);
+    Destination opened = directlyTo(key);
+    if (opened == null) {
+      grid.put(key, tombstone);
+      grid.put(stateKey, mark);
+      return;
+    }
+    try {
+      GridView before = opened.targets().view().get();
+      new Write(opened, key, tombstone, EntryCodec.of(tombstone), before)
+          .replicateWith(new Write(opened, stateKey, mark, EntryCodec.of(mark), before));
+    } catch (RuntimeException | Error failure) {
+      grid.retry(key, tombstone, failure);
+      grid.retry(stateKey, mark, failure);
+    }
+  }
+
+  /** Null if a write of the key must go through Infinispan. */
+  private @Nullable Destination directlyTo(String key) {
+    Destination opened = destination;
+    return opened != null
+            && opened.targets().owners().covers(key)
+            && !grid.isWriting(RegistryKey.childOf(key))
+        ? opened
+        : null;
+  }
+
+  /** The number of writes that have been sent straight to their owners so far. */
+  public long directWrites() {
+    return directWrites.sum();
   }
 
   /** The number of attempts to write an entry through Infinispan so far. */
@@ -100,8 +138,26 @@ public final class Committer implements AutoCloseable {
     }
 
     private void sendToOwners() {
-      if (!to.targets().owners().write(key, frame, this::onReplies)) {
-        grid.put(key, entry);
+      send(outcome -> to.targets().owners().write(key, frame, outcome), this::onReplies);
+    }
+
+    void replicateWith(Write state) {
+      to.targets()
+          .storage()
+          .get()
+          .replicateInGroup(() -> send(
+              outcome -> to.targets().owners().writeWithState(key, frame, state.frame, outcome),
+              confirmed -> {
+                onReplies(confirmed);
+                state.onReplies(confirmed);
+              }));
+    }
+
+    private void send(Predicate<CommitTargets.Outcome> write, CommitTargets.Outcome outcome) {
+      if (write.test(outcome)) {
+        directWrites.increment();
+      } else {
+        outcome.ended(false);
       }
     }
 

@@ -73,6 +73,12 @@ public final class Activation {
   /** Whether the start has yet to be reported, because its entity has not been created. */
   private boolean unreported;
 
+  /** Whether the instance was begun before its entry, and not all members are known to have that yet. */
+  private boolean aheadOfEntry;
+
+  /** Whether the entry reports an instance as active that takes no calls yet. */
+  private volatile boolean reportedEarly;
+
   private long starts;
 
   /** The pending work of the last state that this activation wrote; a child is saved before it is passivated. */
@@ -185,6 +191,36 @@ public final class Activation {
     cause = why;
   }
 
+  /** The activation calls {@link #awaitEntry} once it has its instance. */
+  void beginAheadOfEntry() {
+    aheadOfEntry = true;
+    begin();
+  }
+
+  boolean isAheadOfEntry() {
+    return aheadOfEntry;
+  }
+
+  /** For any thread. */
+  boolean isReportedEarly() {
+    return reportedEarly;
+  }
+
+  void onEntryReplicated() {
+    aheadOfEntry = false;
+  }
+
+  /** Writes the entry together with the report of the start. Completes with whether all members have it, so that the instance may become active. */
+  public CompletionStage<Boolean> awaitEntry(Token activation) {
+    if (phase != Phase.STARTING || !activation.equals(token)) {
+      return CompletableFuture.completedStage(false);
+    } else if (aheadOfEntry) {
+      reportedEarly = true;
+      report(ChildState.ACTIVE);
+    }
+    return decision.whenReplicated();
+  }
+
   void begin() {
     assert phase != Phase.ACTIVE && phase != Phase.STARTING && phase != Phase.STOPPING
         : "two activations of " + name;
@@ -211,6 +247,7 @@ public final class Activation {
             record.ticks(),
             record.hasState(),
             record.usedUntil(),
+            aheadOfEntry,
             this));
   }
 
@@ -223,9 +260,10 @@ public final class Activation {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
       unreported = record() == EntityRecord.NONE;
-      if (!unreported) {
+      if (!unreported && !reportedEarly) {
         reportActive(activation, isForCall);
       }
+      reportedEarly = false;
       record.reportStarted(activation, startTime, before);
       startTime = Instant.EPOCH; // not read again
     }
@@ -272,6 +310,8 @@ public final class Activation {
       Token activation, Snapshot state, @Nullable Version unchangedSince) {
     if (hasEnded(activation)) {
       return WriteOutcome.ACTIVATION_ENDED.completed();
+    } else if (aheadOfEntry) {
+      return writeAfterEntry(activation, state, unchangedSince);
     } else if (ownsState()) {
       work = PendingWork.of(state);
       reportCreation(activation);
@@ -288,6 +328,21 @@ public final class Activation {
             .whenReplicated()
             .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
         : WriteOutcome.SUPERSEDED.completed();
+  }
+
+  /** A state must never be stored without its entry. An instance that stops before that has run no call, and so has nothing to save. */
+  private CompletionStage<WriteOutcome> writeAfterEntry(
+      Token activation, Snapshot state, @Nullable Version unchangedSince) {
+    if (phase == Phase.STOPPING) {
+      return WriteOutcome.ACTIVATION_ENDED.completed();
+    }
+    return decision.whenReplicated().thenCompose(known -> {
+      if (!known || hasEnded(activation)) {
+        return WriteOutcome.ACTIVATION_ENDED.completed();
+      }
+      onEntryReplicated();
+      return writeState(activation, state, unchangedSince);
+    });
   }
 
   /** The report precedes the first state, as it does for any other child. */
@@ -376,6 +431,8 @@ public final class Activation {
     if (hasEnded(activation)) {
       return;
     }
+    aheadOfEntry = false;
+    reportedEarly = false;
     boolean crashed = ending.exit().isCrash() && !context.node().isShuttingDown();
     boolean byItself = crashed || ending.exit() == ExitReason.NORMAL;
     if (phase == Phase.STARTING && ending.cause() != null && waitsForNextCall()) {

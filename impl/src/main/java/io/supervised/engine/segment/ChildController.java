@@ -166,7 +166,49 @@ public final class ChildController {
     record.resetForNewStart(spec, entry());
     activation.setStartCause(StartCause.of(operation));
     record.beginUsePeriod();
-    return run(operation, spec, Reply.of(Kind.DONE));
+    return mayPrecedeEntry(operation, spec)
+        ? runAheadOfEntry(operation, spec)
+        : run(operation, spec, Reply.of(Kind.DONE));
+  }
+
+  /**
+   * A name that was in use must wait, because the record of its last child may still change. An entity with {@code @Creates} methods would gain
+   * nothing, because its start is reported with its first state.
+   */
+  private boolean mayPrecedeEntry(UUID operation, StoredSpec spec) {
+    return OperationIds.isFirstCall(operation)
+        && !OperationIds.isExplicitCreation(operation)
+        && entry().decided().equals(Version.NONE)
+        && activation.isIdle()
+        && !group.isInGroup()
+        && context.node().canRunHere(spec)
+        && context.children().hasPlainState(spec);
+  }
+
+  /** Creates the instance first, so that the first write of the entry can report the start. */
+  private CompletionStage<Reply> runAheadOfEntry(UUID operation, StoredSpec spec) {
+    fresh = true;
+    CompletionStage<Reply> reply = decision.makeUnannounced(
+        new DesiredState.Started(operation, spec),
+        record.report(ChildState.STARTING, activation.nextToken()),
+        Reply.of(Kind.DONE));
+    activation.beginAheadOfEntry();
+    context.children().announceLater(name);
+    return reply;
+  }
+
+  /** Writes the entry of a child whose instance takes long to create, so that the members see it as starting. */
+  void announceStart() {
+    if (fresh) {
+      decision.announce();
+    }
+  }
+
+  /** Whether the child has been started here, and takes no calls yet. For any thread. */
+  boolean isStarting() {
+    ChildState reported = entry().child().map(ChildInfo::state).orElse(null);
+    return reported == ChildState.STARTING
+        || (reported == ChildState.ACTIVE && activation.isReportedEarly());
   }
 
   /** Activates a passivated child; replies once all members know. */
@@ -393,6 +435,7 @@ public final class ChildController {
   void written(Version version, GridView before, GridView after) {
     if (decision.written(version, before, after, fresh || decision.isMoving())) {
       fresh = false;
+      activation.onEntryReplicated();
     }
   }
 
@@ -420,7 +463,8 @@ public final class ChildController {
 
   /** Starts, stops or moves the child so that its actual state matches the desired one. */
   void reconcile(boolean open) {
-    boolean due = open && isWanted() && !fresh && !record.isGivenUp();
+    boolean due =
+        open && isWanted() && (!fresh || activation.isAheadOfEntry()) && !record.isGivenUp();
     boolean may = due && context.node().canRunHere(spec());
     if (!may || group.isGivenUp()) {
       activation.cancelRestart();

@@ -4,6 +4,7 @@ import io.supervised.ChildInfo;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.history.SupervisionHistory;
@@ -100,15 +101,34 @@ final class ReplicatedDecision {
 
   /** Makes a new decision about a name that runs nowhere or in another segment. */
   void make(DesiredState desired) {
-    make(desired, null, entry.history().afterTermination().withMoveHistory(record.moveHistory()));
+    make(desired, null, historyAfterTermination());
+  }
+
+  private SupervisionHistory historyAfterTermination() {
+    return entry.history().afterTermination().withMoveHistory(record.moveHistory());
   }
 
   /** Terminates the child and deletes its state. */
   void end(UUID operation) {
 
     boolean purgeable = entry.isTemporary() && context.node().declared(name).isEmpty();
-    make(new DesiredState.Ended(operation, purgeable));
-    deleteStateWhenReplicated();
+    DesiredState ended = new DesiredState.Ended(operation, purgeable);
+    if (purgeable
+        && entry.shouldRun()
+        && context.children().hasPlainState(record.spec())
+        && context.storage().mayDeleteAtOnce(name, startId())) {
+      endAtOnce(ended);
+    } else {
+      make(ended);
+      deleteStateWhenReplicated();
+    }
+  }
+
+  private void endAtOnce(DesiredState ended) {
+    UUID start = startId();
+    entry = decide(ended, null, historyAfterTermination());
+    context.storage().putWithMark(name, entry, DeletionMark.of(start, grant.nextWrite()));
+    var unused = whenReplicated(); // so that the tombstone is repeated until all members have it
   }
 
   /** The child keeps its identity and state, without an instance. */
@@ -152,10 +172,25 @@ final class ReplicatedDecision {
   }
 
   private void make(DesiredState desired, @Nullable ChildInfo report, SupervisionHistory history) {
+    put(decide(desired, report, history));
+  }
+
+  /** The entry of a new decision, which the caller has to write. */
+  private ChildEntry decide(
+      DesiredState desired, @Nullable ChildInfo report, SupervisionHistory history) {
     Version now = grant.nextWrite();
     announced = now;
     replicated = false;
-    put(new ChildEntry(desired, now, now, report, history));
+    return new ChildEntry(desired, now, now, report, history);
+  }
+
+  /**
+   * Makes a new decision, and leaves its write to the next report, or to the next request that waits for it. Replies once all members know.
+   */
+  CompletionStage<Reply> makeUnannounced(DesiredState desired, ChildInfo report, Reply reply) {
+    entry = decide(desired, report, record.history());
+    announced = null;
+    return enlist(new PendingReply(reply, true));
   }
 
   /** Reports the child's status. */
@@ -204,6 +239,10 @@ final class ReplicatedDecision {
 
   private CompletionStage<Reply> await(PendingReply pending) {
     announce();
+    return enlist(pending);
+  }
+
+  private CompletionStage<Reply> enlist(PendingReply pending) {
     pendingReplies = pendingReplies.isEmpty() ? new ArrayList<>(1) : pendingReplies;
     pendingReplies.add(pending);
     return pending.future;

@@ -30,6 +30,14 @@ public interface SegmentChildren {
   /** Reports that the child has ended, and no call needs to wait here for its next start. */
   void onChildStopped(String child);
 
+  /** Whether a child is an entity whose state is replicated after each call, and is never written in the application's transaction. */
+  default boolean hasPlainState(StoredSpec spec) {
+    return false;
+  }
+
+  /** Answered by {@link SegmentSupervisor#announceStart}, after a delay that few starts exceed. */
+  default void announceLater(String child) {}
+
   /** Answered by {@link SegmentSupervisor#restartDue}. */
   void restartAfter(String child, Token token, Duration delay);
 

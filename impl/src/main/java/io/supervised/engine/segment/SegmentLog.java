@@ -92,4 +92,10 @@ public interface SegmentLog extends BasicLogger {
           "The passivated children of %d segments cannot be searched for due work: %s. Their reminders, messages, cron ticks"
               + " and expiry wait until that succeeds. Remove the cause; the node keeps trying")
   String notScanned(int segments, String cause);
+
+  @Message(
+      id = 7131,
+      value =
+          "The state of entity '%s' is gone, because its node failed while it deleted the entity. This node completes the deletion. Repeat the operation")
+  StateUnavailableException beingDeleted(String child);
 }

@@ -4,12 +4,14 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -21,6 +23,16 @@ public interface SegmentStorage {
 
   /** Answered by {@link SegmentSupervisor#written} or {@link SegmentSupervisor#superseded}. */
   void put(String child, ChildEntry entry);
+
+  /** Whether nothing but an empty state has to remain of a running entity, and all members recognize a {@link DeletionMark}. */
+  default boolean mayDeleteAtOnce(String child, UUID startId) {
+    return false;
+  }
+
+  /** As {@link #put}, and replaces the child's state with the mark in the same write. Requires {@link #mayDeleteAtOnce}. */
+  default void putWithMark(String child, ChildEntry tombstone, ChildEntry mark) {
+    throw new IllegalStateException("the state of '" + child + "' must follow its tombstone");
+  }
 
   /**
    * Prepares to delete the state of a child that has been terminated or has left the segment, while its activation is still known.

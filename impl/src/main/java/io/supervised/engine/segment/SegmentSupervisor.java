@@ -7,9 +7,11 @@ import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.event.ChildEvent;
 import java.time.Instant;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -101,6 +104,12 @@ public final class SegmentSupervisor {
     return known == null
         ? evicted().mayInclude(child)
         : known.shouldRun() || known.desired() instanceof DesiredState.Passivated;
+  }
+
+  /** Whether a child has been started here, and takes no calls yet; for any thread. */
+  public boolean isStarting(String child) {
+    ChildController controller = phase == Phase.OPEN ? names.controller(child) : null;
+    return controller != null && controller.isStarting();
   }
 
   public EvictedNames evicted() {
@@ -304,6 +313,12 @@ public final class SegmentSupervisor {
     withController(child, controller -> controller.activation().started(token));
   }
 
+  public void announceStart(String child) {
+    if (mayDecide()) {
+      withController(child, ChildController::announceStart);
+    }
+  }
+
   public void ended(String child, Token token, ActivationOutcome ending) {
     withController(child, controller -> {
       controller.activation().ended(token, ending);
@@ -407,6 +422,17 @@ public final class SegmentSupervisor {
         ? controller.activation().record()
         : EntityRecord.UNKNOWN;
     return Existence.of(entry, record, context.node().isIdleTooLong(entry));
+  }
+
+  /** Terminates an entity whose {@link DeletionMark} has been found, because its last holder failed before all members had the tombstone. */
+  public void completeDeletion(String name, UUID startId) {
+    ChildEntry entry = known(name);
+    if (mayDecide()
+        && entry != null
+        && (entry.shouldRun() || entry.isPassivated())
+        && entry.desired().startId().equals(startId)) {
+      var unused = decide(name, child -> child.terminate(OperationIds.UNKNOWN_TERMINATION, false));
+    }
   }
 
   /** Whether all members are known to have the tombstone of a name. */

@@ -14,6 +14,7 @@ import java.util.UUID;
  * @param ticks the time of the last cron tick that has run, by method
  * @param hasState whether the store is known to have a state of the child
  * @param usedUntil as in the history of its entry
+ * @param aheadOfEntry whether the new instance has to {@linkplain Activation#awaitEntry wait for its entry}
  * @param activation fences and numbers the writes of its states; for the thread of the segments
  */
 public record StartRequest(
@@ -25,4 +26,5 @@ public record StartRequest(
     Map<String, Instant> ticks,
     boolean hasState,
     long usedUntil,
+    boolean aheadOfEntry,
     Activation activation) {}

@@ -7,6 +7,7 @@ import io.supervised.engine.child.ledger.ReceiptPage;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -52,7 +53,11 @@ final class ChildExporter {
       }
       if (!(entry.desired() instanceof DesiredState.Placed)) {
         Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name, horizon);
-        if (state.isEmpty() && entry.history().entity().hasState()) {
+        if (state
+            .filter(kept -> DeletionMark.ends(entry.desired().startId(), kept.desired()))
+            .isPresent()) {
+          return Optional.empty();
+        } else if (state.isEmpty() && entry.history().entity().hasState()) {
           warnings.accept(BackupLog.LOG.stateLost(name));
         }
         if (state.isEmpty() || !isAhead(state.get(), entry)) {

@@ -13,6 +13,7 @@ import io.supervised.engine.child.timer.ChildTimers;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,30 @@ final class ActivationEnd {
             : ExitReason.CRASHED;
   }
 
+  /** Releases the thread of the start until the entry is replicated. If it is not, {@link #tryActivate} refuses. */
+  void resumeStartAfter(CompletionStage<Boolean> entry, Runnable rest) {
+    synchronized (this) {
+      worker = null;
+    }
+    var unused = entry.whenComplete((replicated, failure) -> {
+      if (failure != null || !replicated) {
+        refuseStart();
+      }
+      try {
+        host.threads().execute(rest);
+      } catch (RuntimeException | Error noThread) {
+        ChildLog.LOG.noThreadForStop(plan().name(), child.node(), child.token(), noThread);
+        refuseStart();
+        complete();
+      }
+    });
+  }
+
+  private synchronized void refuseStart() {
+    phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
+    exit = ExitReason.NOT_TRIED;
+  }
+
   /**
    * Makes the child active once its instance exists, unless a stop was requested meanwhile. If this returns false, the caller must call
    * {@link #finish}.
@@ -119,7 +144,7 @@ final class ActivationEnd {
    */
   synchronized boolean tryActivate(Runnable begin) {
     worker = null;
-    if (stopRequested || phase == Phase.ENDED) {
+    if (stopRequested || phase != Phase.STARTING) {
       phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
       return false;
     }

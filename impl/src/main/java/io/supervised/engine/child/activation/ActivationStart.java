@@ -30,9 +30,20 @@ record ActivationStart(
       return;
     }
     Instance created = create();
-    if (created == null || !activate(created)) {
+    if (created == null) {
       child.end().finish();
+      return;
     }
+    Runnable rest = () -> {
+      if (!activate(created)) {
+        child.end().finish();
+      }
+    };
+    child
+        .plan()
+        .state()
+        .awaitEntry()
+        .ifPresentOrElse(entry -> child.end().resumeStartAfter(entry, rest), rest);
   }
 
   private @Nullable Instance create() {

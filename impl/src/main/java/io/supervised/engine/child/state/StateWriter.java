@@ -1,6 +1,7 @@
 package io.supervised.engine.child.state;
 
 import io.supervised.engine.codec.snapshot.Snapshot;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +27,14 @@ public interface StateWriter {
    * @param changed false while the activation has not changed what it restored
    */
   CompletionStage<WriteOutcome> write(Snapshot state, boolean changed);
+
+  /**
+   * Called once the instance exists. Present if it was created ahead of its entry; completes with whether all members have that, so that the instance
+   * may become active.
+   */
+  default Optional<CompletionStage<Boolean>> awaitEntry() {
+    return Optional.empty();
+  }
 
   /** Whether a node has brought a newer state from its store since {@link #open}. May block. */
   default boolean hasNewerState() {

@@ -10,6 +10,10 @@ public final class OperationIds {
   /** Owns the record that remains of a terminated child, so that no child takes it for its state. */
   public static final UUID REMAINDER = new UUID(0, 1);
 
+  /** Stands for the termination that a holder has learnt of only from its {@code DeletionMark}. */
+  public static final UUID UNKNOWN_TERMINATION = new UUID(-1, -1);
+
+  private static final int END_VERSION = 10;
   private static final long VERSION_MASK = 0xF000L;
   private static final int NAME_BASED_VERSION = 3;
   private static final int FIRST_CALL_VERSION = 8;
@@ -45,6 +49,15 @@ public final class OperationIds {
   /** False for the start of a declared child and for {@link #REMAINDER}, which no operation has caused. */
   public static boolean isOfOperation(UUID start) {
     return start.version() != 0;
+  }
+
+  /** Owns the {@code DeletionMark} of the entity that an operation has started. */
+  public static UUID endOf(UUID start) {
+    return withVersion(start, END_VERSION);
+  }
+
+  public static boolean isEnd(UUID owner) {
+    return owner.version() == END_VERSION;
   }
 
   /** The termination by which the level 1 release stores and requests the passivation of a child. */

@@ -56,6 +56,9 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   /** The reply to a removal if the owner has a newer entry. */
   private static final int SUPERSEDED = 7;
 
+  /** An entry that is followed by the state of its child; from format level 5. */
+  private static final int WITH_STATE = 8;
+
   /** This node's entries in the data grid. Thread-safe; no method blocks. */
   public interface Replica {
     /** Null while entries move between nodes, and unless the data grid runs. */
@@ -170,6 +173,15 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   @Override
   public boolean write(String key, byte[] entry, Outcome outcome) {
+    return write(key, entry, null, outcome);
+  }
+
+  @Override
+  public boolean writeWithState(String key, byte[] entry, byte[] state, Outcome outcome) {
+    return write(key, entry, state, outcome);
+  }
+
+  private boolean write(String key, byte[] entry, byte @Nullable [] state, Outcome outcome) {
     Replica local = replica;
     Topology topology = local == null ? null : local.stableTopology();
     if (local == null || topology == null) {
@@ -177,7 +189,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     }
     List<UUID> owners = topology.owners().apply(key);
     List<UUID> notified = RegistryKey.isState(key) ? List.of() : notified(topology, owners);
-    byte[] base = entry.length < MIN_DELTA_BYTES ? null : local.get(key);
+    byte[] base = state != null || entry.length < MIN_DELTA_BYTES ? null : local.get(key);
     Optional<byte[]> delta = base == null ? Optional.empty() : BinaryDelta.between(base, entry);
     long id = begin(owners, notified, reply -> {
       if (reply != CONFIRMED) {
@@ -188,12 +200,14 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     send(
         owners,
         id,
-        request(delta.isPresent() ? DELTA : WHOLE, id, topology, key, delta.orElse(entry)));
+        state != null
+            ? request(WITH_STATE, id, topology, key, entry, state)
+            : request(delta.isPresent() ? DELTA : WHOLE, id, topology, key, delta.orElse(entry)));
     if (!notified.isEmpty()) {
       send(notified, id, request(OBSERVE, id, topology, key, entry));
     }
     if (owners.contains(self)) {
-      apply(topology.id(), key, () -> entry, reply -> onReply(self, id, reply));
+      apply(topology.id(), key, () -> entry, state, reply -> onReply(self, id, reply));
     } else if (notified.contains(self)) {
       notifyObservers(key, entry);
       onReply(self, id, CONFIRMED);
@@ -266,13 +280,16 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     }
   }
 
-  private static byte[] request(int kind, long id, Topology topology, String key, byte[] content) {
-    WireOutput out = new WireOutput(HEADER_BYTES + key.length() + 1 + content.length);
+  private static byte[] request(
+      int kind, long id, Topology topology, String key, byte[]... contents) {
+    WireOutput out = new WireOutput(HEADER_BYTES + key.length() + 1 + contents[0].length);
     out.writeByte(kind);
     out.writeLong(id);
     out.writeLong(topology.id());
     out.writeUTF(key);
-    out.writeBytes(content);
+    for (byte[] content : contents) {
+      out.writeBytes(content);
+    }
     return out.toByteArray();
   }
 
@@ -355,8 +372,9 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
       byte[] content = in.readBytes();
       IntConsumer reply = result -> reply(from, id, result);
       switch (kind) {
-        case WHOLE -> apply(topology, key, () -> content, reply);
-        case DELTA -> apply(topology, key, () -> patched(key, content), reply);
+        case WHOLE -> apply(topology, key, () -> content, null, reply);
+        case WITH_STATE -> apply(topology, key, () -> content, in.readBytes(), reply);
+        case DELTA -> apply(topology, key, () -> patched(key, content), null, reply);
         case REMOVE -> applyRemoval(topology, key, content, reply);
         case OBSERVE -> {
           notifyObservers(key, content);
@@ -380,7 +398,12 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     replies.computeIfAbsent(to, newQueue).send(out.toByteArray());
   }
 
-  private void apply(long topology, String key, Supplier<byte[]> next, IntConsumer reply) {
+  private void apply(
+      long topology,
+      String key,
+      Supplier<byte[]> next,
+      byte @Nullable [] state,
+      IntConsumer reply) {
     Replica local = replica;
     byte[] entry;
     boolean present;
@@ -396,6 +419,10 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
         local.putIfNewer(segment, key, entry);
       }
       present = Arrays.equals(local.get(segment, key), entry);
+      if (present && state != null) {
+        local.putIfNewer(segment, RegistryKey.stateOf(key), state);
+        present = Arrays.equals(local.get(segment, RegistryKey.stateOf(key)), state);
+      }
     } catch (RuntimeException unusable) { // such as a delta for another base
       RegistryLog.REPLICA_LOG.debugf(unusable, "'%s' is not written directly", key);
       reply.accept(REFUSED);
@@ -403,10 +430,26 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     }
     if (present && isCurrent(topology)) {
       notifyObservers(key, entry);
-      local.journal(key, entry, () -> reply.accept(CONFIRMED));
+      journal(local, key, entry, state, () -> reply.accept(CONFIRMED));
     } else {
       reply.accept(REFUSED);
     }
+  }
+
+  private static void journal(
+      Replica local, String key, byte[] entry, byte @Nullable [] state, Runnable done) {
+    if (state == null) {
+      local.journal(key, entry, done);
+      return;
+    }
+    AtomicBoolean isSecond = new AtomicBoolean();
+    Runnable one = () -> {
+      if (isSecond.getAndSet(true)) {
+        done.run();
+      }
+    };
+    local.journal(key, entry, one);
+    local.journal(RegistryKey.stateOf(key), state, one);
   }
 
   private void notifyObservers(String key, byte[] entry) {

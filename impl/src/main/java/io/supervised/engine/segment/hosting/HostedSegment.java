@@ -6,7 +6,9 @@ import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.EntityRecord;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.registry.ArchiveReader;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * A segment that this node holds; opens and closes it, and runs the children that its supervisor starts. For the thread of the segments.
  */
 public final class HostedSegment implements SegmentChildren {
+
+  private static final long ANNOUNCE_START_MILLIS = 1_000;
 
   public final int number;
 
@@ -214,6 +218,21 @@ public final class HostedSegment implements SegmentChildren {
       SegmentLog.LOG.notStarted(child, failed);
       threads.execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
     }
+  }
+
+  @Override
+  public boolean hasPlainState(StoredSpec spec) {
+    return environment
+        .bean(spec)
+        .filter(bean -> bean.entity().isPresent() && !bean.hasTransactionalState())
+        .flatMap(SupervisedBean::state)
+        .filter(StateRules::replicatesEachCall)
+        .isPresent();
+  }
+
+  @Override
+  public void announceLater(String child) {
+    threads.after(ANNOUNCE_START_MILLIS, () -> supervisor.announceStart(child));
   }
 
   @Override

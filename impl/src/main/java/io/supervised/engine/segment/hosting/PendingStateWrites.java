@@ -72,16 +72,22 @@ public final class PendingStateWrites {
    * immediately if there is no time to wait for them.
    */
   public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
+    return write(child, state, () -> context.put(child, state));
+  }
+
+  /** The same for a state whose first attempt is part of another write. */
+  public CompletionStage<WriteOutcome> write(
+      String child, ChildEntry state, Runnable firstAttempt) {
     writes.add(child, state);
     if (!context.mayWait()) {
-      context.put(child, state);
+      firstAttempt.run();
       return WriteOutcome.LEASE_LOST.completed();
     }
     CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
     waiting
         .computeIfAbsent(child, none -> new ArrayList<>(1))
         .add(new Waiter(state.written(), outcome));
-    context.put(child, state);
+    firstAttempt.run();
     return outcome;
   }
 

@@ -15,6 +15,7 @@ import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -395,11 +397,27 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public void put(String child, ChildEntry entry) {
+    beforeWrite(child, entry);
+    registry.committer().commit(reader.key(number, child), entry);
+  }
+
+  private void beforeWrite(String child, ChildEntry entry) {
     assert threads.isCurrent();
     writes.add(child, entry);
     segment.passivation.written(child, entry);
     reader.beforeWrite(number, child, entry);
-    registry.committer().commit(reader.key(number, child), entry);
+  }
+
+  @Override
+  public boolean mayDeleteAtOnce(String child, UUID startId) {
+    return children.rollout().allows(DeletionMark.LEVEL) && states.leavesNothing(child, startId);
+  }
+
+  @Override
+  public void putWithMark(String child, ChildEntry tombstone, ChildEntry mark) {
+    beforeWrite(child, tombstone);
+    states.mark(
+        child, mark, () -> registry.committer().commit(reader.key(number, child), tombstone, mark));
   }
 
   @Override

@@ -121,6 +121,14 @@ final class ReplicatingStateWriter implements StateWriter {
   }
 
   @Override
+  public Optional<CompletionStage<Boolean>> awaitEntry() {
+    return request.aheadOfEntry()
+        ? Optional.of(
+            decisions.askLater(() -> request.activation().awaitEntry(request.token()), false))
+        : Optional.empty();
+  }
+
+  @Override
   public boolean hasOwnRecord() {
     return ownRecord;
   }

@@ -2,7 +2,6 @@ package io.supervised.engine.segment.hosting;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ActivationOutcome;
@@ -145,6 +144,7 @@ public final class SegmentHost implements AutoCloseable {
         threads,
         children,
         commits,
+        (child, start) -> on(segment.number, holder -> holder.completeDeletion(child, start)),
         (own, request) -> new ReplicatingStateWriter(
             own, request, threads.decisions(), restored, events, supervisors));
     EntityScan scan = new EntityScan(segment.number, registry, reader, entities);
@@ -354,12 +354,7 @@ public final class SegmentHost implements AutoCloseable {
   /** Whether this node is opening the segment of a name, or starting its child. */
   public boolean isAboutToStart(String child) {
     SegmentSupervisor segment = find(segmentOf(child));
-    return segment != null
-        && (segment.isLoading()
-            || entry(child)
-                .flatMap(ChildEntry::child)
-                .filter(info -> info.state() == ChildState.STARTING)
-                .isPresent());
+    return segment != null && (segment.isLoading() || segment.isStarting(child));
   }
 
   /** Whether this node holds the segment of a name, and needs the archive to start its child. */

@@ -12,6 +12,7 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
@@ -30,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -45,6 +47,9 @@ final class SegmentStates {
   private final ChildHost children;
   private final BiFunction<SegmentStates, StartRequest, ReplicatingStateWriter> writers;
   private final PendingStateWrites pendingWrites;
+
+  /** Receives the name and the start operation of an entity whose {@link DeletionMark} has been found; on any thread. */
+  private final BiConsumer<String, UUID> deleted;
 
   /** The writer of each running activation. */
   private final Map<String, ReplicatingStateWriter> running = new HashMap<>();
@@ -63,6 +68,7 @@ final class SegmentStates {
       SegmentThreads threads,
       ChildHost children,
       SegmentCommits commits,
+      BiConsumer<String, UUID> deleted,
       BiFunction<SegmentStates, StartRequest, ReplicatingStateWriter> writers) {
     this.segment = segment;
     this.plan = plan;
@@ -71,6 +77,7 @@ final class SegmentStates {
     this.threads = threads;
     this.children = children;
     this.writers = writers;
+    this.deleted = deleted;
     this.pendingWrites = commits.of(segment, lookedUp::remove);
   }
 
@@ -98,6 +105,23 @@ final class SegmentStates {
 
   /** As {@link #read}, for an activation. The data grid suffices for a child that is never passivated, if the archive is unavailable. */
   HolderReader.CurrentState readFor(StartRequest activation) {
+    HolderReader.CurrentState current = currentState(activation);
+    current
+        .entry()
+        .ifPresent(state -> unlessDeleted(activation.child(), activation.startId(), state));
+    return current;
+  }
+
+  /** An entity must not run on its mark, nor be read from it, as if it had an empty state. */
+  private ChildEntry unlessDeleted(String child, UUID startId, ChildEntry state) {
+    if (DeletionMark.ends(startId, state.desired())) {
+      deleted.accept(child, startId);
+      throw SegmentLog.LOG.beingDeleted(child);
+    }
+    return state;
+  }
+
+  private HolderReader.CurrentState currentState(StartRequest activation) {
     Optional<ChildEntry> inFlight = pendingWrites.inFlight(activation.child());
     if (inFlight.isPresent()) {
       return new HolderReader.CurrentState(inFlight, false);
@@ -125,6 +149,7 @@ final class SegmentStates {
             .forHolder()
             .currentState(reader.key(segment, child), required)
             .entry())
+        .map(state -> unlessDeleted(child, entry.desired().startId(), state))
         .map(state -> state.stateOf(entry.desired().startId()))
         .orElse(Snapshot.NONE);
   }
@@ -216,6 +241,20 @@ final class SegmentStates {
   private boolean isStateless(StoredSpec spec) {
     SupervisedBean bean = plan.beans().get(spec.bean());
     return bean != null && bean.state().isEmpty();
+  }
+
+  /** Whether a running child has neither pages nor a ledger, whose receipts and outbox outlast it. */
+  boolean leavesNothing(String child, UUID startId) {
+    ReplicatingStateWriter writer = running.get(child);
+    Snapshot record =
+        writer != null && writer.startId().equals(startId) ? writer.lastRecord() : null;
+    return record != null && LedgerSection.of(record) == null && withoutPages.contains(child);
+  }
+
+  /** Tracks a {@link DeletionMark} like any other state, and runs the write that carries it. */
+  void mark(String child, ChildEntry mark, Runnable write) {
+    lookedUp.remove(child);
+    var unused = pendingWrites.write(child, mark, write);
   }
 
   /** Deletes the record of a child that has arrived in another segment. */

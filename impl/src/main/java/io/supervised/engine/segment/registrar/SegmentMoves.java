@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.registrar;
 
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Handover;
@@ -67,12 +68,13 @@ record SegmentMoves(SegmentSupervisor segment) {
       return segment.replyWhenReplicated(handover.child(), Reply.of(Kind.DONE));
     }
     confirmDeparture(handover.child());
+    UUID start = incoming.get().desired().startId();
     return segment
         .context()
         .storage()
         .readStateFrom(handover.from(), handover.child())
         .thenCompose(state -> state
-            .filter(kept -> kept.startId().equals(incoming.get().desired().startId()))
+            .filter(kept -> kept.startId().equals(start) || DeletionMark.ends(start, kept))
             .map(kept -> receive(handover.child(), incoming.get(), kept))
             .orElseGet(() -> accept(handover.child(), incoming.get())));
   }

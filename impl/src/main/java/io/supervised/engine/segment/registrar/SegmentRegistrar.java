@@ -10,6 +10,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.Registrar;
@@ -129,7 +130,8 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return ifOpen(child, () -> {
       ChildEntry known = segment.known(child);
       return known != null
-              && known.history().entity().terminations().isFull()
+              && (known.history().entity().terminations().isFull()
+                  || known.wasTerminatedBy(OperationIds.UNKNOWN_TERMINATION))
               && !known.wasTerminatedBy(operation)
           ? Reply.of(Kind.CONFLICT).now()
           : terminateNow(child, operation, stopped);

@@ -65,6 +65,41 @@ class DirectWritesTest {
   }
 
   @Test
+  void an_entry_with_its_state_is_confirmed_once_both_are_journaled() {
+    byte[] entry = EntryCodec.of(TestEntries.started(5, 1));
+    Owner slow = grid.owners.get(2);
+    slow.journalIsSlow = true;
+    grid.holder().writes.writeWithState(CHILD, entry, STATE, outcomes::add);
+    assertThat(grid.network).hasSize(2);
+    grid.deliverAll();
+
+    slow.unjournaled.remove().run();
+    grid.deliverAll();
+    assertThat(outcomes).isEmpty();
+
+    slow.unjournaled.remove().run();
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true);
+    assertThat(grid.owners)
+        .allSatisfy(owner ->
+            assertThat(owner.entries).containsEntry(CHILD, entry).containsEntry(KEY, STATE));
+  }
+
+  @Test
+  void an_owner_that_refuses_an_entry_does_not_take_its_state() {
+    Owner ahead = grid.owners.get(1);
+    ahead.entries.put(CHILD, EntryCodec.of(TestEntries.started(9, 1)));
+
+    grid.holder()
+        .writes
+        .writeWithState(CHILD, EntryCodec.of(TestEntries.started(5, 1)), STATE, outcomes::add);
+    grid.deliverAll();
+
+    assertThat(outcomes).containsExactly(false);
+    assertThat(ahead.entries).doesNotContainKey(KEY);
+  }
+
+  @Test
   void a_confirmed_write_is_part_of_a_state_transfer_that_begins_at_any_step() {
     assertThat(stepsThatLoseAWrite(false)).isEmpty();
   }

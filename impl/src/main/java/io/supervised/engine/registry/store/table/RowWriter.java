@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store.table;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -66,10 +67,12 @@ final class RowWriter {
       requireUnlocked(connection, rows, false);
     }
     // Statements that commit separately must not store a state without its start or termination.
+    Set<String> keys = changes.stream().map(EntryChange::key).collect(Collectors.toSet());
     Set<String> withState = changes.stream()
-        .map(EntryChange::key)
-        .filter(RegistryKey::isState)
-        .map(RegistryKey::childOf)
+        .filter(change ->
+            RegistryKey.isState(change.key()) && keys.contains(RegistryKey.childOf(change.key())))
+        .filter(change -> !mayPrecedeEntry(change))
+        .map(change -> RegistryKey.childOf(change.key()))
         .collect(Collectors.toSet());
     Map<Boolean, List<Row>> first = rows.stream()
         .collect(
@@ -84,6 +87,15 @@ final class RowWriter {
       }
       throw failed;
     }
+  }
+
+  /** A {@link DeletionMark} stands for its tombstone, provided that the start of its entity was stored before it was acknowledged. */
+  private boolean mayPrecedeEntry(EntryChange state) {
+    return archives
+        && !state.removal()
+        && RowIndex.decode(state)
+            .filter(entry -> DeletionMark.isMark(entry.desired()))
+            .isPresent();
   }
 
   /** The entry of a passivated child that the archive may hold alone, and the key of the horizon that applies to it. */
