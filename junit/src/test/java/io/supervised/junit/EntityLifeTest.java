@@ -186,6 +186,11 @@ class EntityLifeTest {
     }
 
     @Creates
+    void openAndFail() {
+      throw new IllegalStateException("denied");
+    }
+
+    @Creates
     void openInVain() {
       save("undone");
       row(self.id()).write("opening", new EventDelivery("none", self.name(), self.now()));
@@ -368,6 +373,42 @@ class EntityLifeTest {
 
     assertExisting(cluster, Auction.class, "closed", Set.of());
     row("closed").finishesWith(List.of("closed", "auction expired"));
+  }
+
+  @Test
+  void a_successor_whose_creation_fails_does_not_exist_and_loses_no_event(TestCluster cluster) {
+    Entities<Auction> auctions = cluster.node(0).supervisor().entities(Auction.class);
+    row("heir").slowDown();
+    auctions.get("heir").open("heir of none");
+    auctions.delete("heir");
+
+    assertThatThrownBy(auctions.get("heir")::openAndFail).hasMessage("denied");
+
+    assertThat(auctions.ifExists("heir")).isEmpty();
+    assertExisting(cluster, Auction.class, "heir", Set.of());
+    assertThatThrownBy(auctions.get("heir")::text).isInstanceOf(NoSuchChildException.class);
+
+    auctions.get("heir").open("heir of one");
+
+    assertExisting(cluster, Auction.class, "heir", Set.of("heir"));
+    row("heir").finishesWith(List.of("heir of none", "auction deleted", "heir of one"));
+    auctions.delete("heir");
+  }
+
+  @Test
+  void the_events_of_a_deleted_entity_outlast_a_successor_that_fails(TestCluster cluster) {
+    Entities<Auction> auctions = cluster.node(0).supervisor().entities(Auction.class);
+    row("last").slowDown();
+    auctions.get("last").open("last");
+    auctions.delete("last");
+
+    assertThatThrownBy(auctions.get("last")::openAndFail).hasMessage("denied");
+
+    row("last").finishesWith(List.of("last", "auction deleted"));
+    await()
+        .atMost(MINUTE)
+        .until(() -> cluster.node(0).supervisor().whereIs("auction/last").isEmpty());
+    assertThat(auctions.ifExists("last")).isEmpty();
   }
 
   @Test

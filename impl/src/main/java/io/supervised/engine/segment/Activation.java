@@ -9,6 +9,7 @@ import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.child.entity.EntityRecord;
+import io.supervised.engine.child.entity.Succession;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
@@ -79,6 +80,10 @@ public final class Activation {
   /** Whether the entry reports an instance as active that takes no calls yet. */
   private volatile boolean reportedEarly;
 
+  /** What this activation leaves to the next one. */
+  private @Nullable Succession offered;
+
+  private boolean uncommittedSuccessor;
   private long starts;
 
   /** The pending work of the last state that this activation wrote; a child is saved before it is passivated. */
@@ -119,7 +124,7 @@ public final class Activation {
   }
 
   /** Marks a running instance as not matching the current decision, so that it stops first. */
-  void markOutdated() {
+  public void markOutdated() {
     outdated = true;
   }
 
@@ -233,9 +238,13 @@ public final class Activation {
     starts++;
     record.moveHistory(record.moveHistory().used(next));
     token = next;
+    offered = isOfAnotherStart() ? null : offered;
     startId = decision.startId();
     startTime = context.node().now();
     phase = Phase.STARTING;
+    Succession succession = offered;
+    offered = null;
+    uncommittedSuccessor = succession != null;
     context
         .children()
         .start(new StartRequest(
@@ -247,6 +256,7 @@ public final class Activation {
             record.ticks(),
             record.hasState(),
             record.usedUntil(),
+            succession,
             aheadOfEntry,
             this));
   }
@@ -314,6 +324,7 @@ public final class Activation {
       return writeAfterEntry(activation, state, unchangedSince);
     } else if (ownsState()) {
       work = PendingWork.of(state);
+      uncommittedSuccessor = false;
       reportCreation(activation);
       return withDueTime(
           notingState(context.states().write(name, stateEntry(state, unchangedSince))));
@@ -388,6 +399,18 @@ public final class Activation {
     decision.passivate(startId, work);
     return write.thenCombine(
         decision.whenReplicated(), (outcome, known) -> known ? outcome : WriteOutcome.LEASE_LOST);
+  }
+
+  /** Leaves a record to the next activation, unless this one has ended. */
+  public void offer(Token activation, Succession succession) {
+    if (!hasEnded(activation)) {
+      offered = succession;
+    }
+  }
+
+  /** Whether the activation has started with a {@link Succession} and has written nothing, so that the stored record is its predecessor's. */
+  public boolean isUncommittedSuccessor() {
+    return uncommittedSuccessor && !hasEnded(requireNonNull(token)) && !isOfAnotherStart();
   }
 
   public PendingWork work() {

@@ -1,10 +1,12 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
+import io.supervised.engine.child.entity.Succession;
 import io.supervised.engine.registry.StoredSpec;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to start a child.
@@ -15,6 +17,7 @@ import java.util.UUID;
  * @param hasState whether the store is known to have a state of the child
  * @param usedUntil as in the history of its entry
  * @param aheadOfEntry whether the new instance has to {@linkplain Activation#awaitEntry wait for its entry}
+ * @param succession what the previous activation has offered to this one; usually null
  * @param activation fences and numbers the writes of its states; for the thread of the segments
  */
 public record StartRequest(
@@ -26,5 +29,6 @@ public record StartRequest(
     Map<String, Instant> ticks,
     boolean hasState,
     long usedUntil,
+    @Nullable Succession succession,
     boolean aheadOfEntry,
     Activation activation) {}

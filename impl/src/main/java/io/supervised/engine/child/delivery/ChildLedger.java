@@ -113,7 +113,9 @@ public final class ChildLedger {
 
   /** A child is not passivated while a delivery is due or a stalled termination retries one, and does not expire while any is pending. */
   public boolean keepsChildActive() {
-    if (current().terminating()
+    if (context.creation().isPending()) {
+      return false; // nothing is delivered, however long it waits
+    } else if (current().terminating()
         && (current().hasEvents() || child.bean().entity().isPresent())) {
       return true; // as a passivated child, it would seem to exist
     } else if (context.isStalled() && current().work().due() != PendingWork.NEVER) {

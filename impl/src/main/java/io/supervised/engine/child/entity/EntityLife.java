@@ -278,8 +278,14 @@ public final class EntityLife {
         && !ledger.isFinished()
         && child.hasRunPermit()
         && !child.isStoreRefusing()) {
-      var unused = new StateOperations(child, keeper)
-          .replace(last, child.ledger().ofSuccessor(ledger).replaceIn(last.emptied()));
+      Snapshot next = child.ledger().ofSuccessor(ledger).replaceIn(last.emptied());
+      if (!child.plan().existsByState()) {
+        var unused = new StateOperations(child, keeper).replace(last, next);
+      } else if (child.replicatedLedger().terminating() && !keeper.isFrozen()) {
+        keeper.discard();
+        child.plan().state().offerToSuccessor(last, next);
+        child.endForReload();
+      }
     }
     return true;
   }

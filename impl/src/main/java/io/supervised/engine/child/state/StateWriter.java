@@ -36,6 +36,9 @@ public interface StateWriter {
     return Optional.empty();
   }
 
+  /** Lets the next activation on this node start with {@code next} as a record that is not its own, if {@code last} is still the stored one then. */
+  default void offerToSuccessor(Snapshot last, Snapshot next) {}
+
   /** Whether a node has brought a newer state from its store since {@link #open}. May block. */
   default boolean hasNewerState() {
     return false;

@@ -37,7 +37,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     }
     return switch (segment.existence(child)) {
       case ALIVE -> passivate ? passivate(present) : terminate(child);
-      case CREATING -> terminate(child);
+      case CREATING -> resumePredecessor(present) ? Reply.unsettled() : terminate(child);
       case EXPIRED -> endExpired(child);
       case ENDING ->
         passivate && !segment.context().isEntity(present.spec())
@@ -51,6 +51,9 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   public CompletionStage<Boolean> terminateItself(String child, Token activation) {
     ChildController present = segment.controller(child);
     if (running(child, activation) != null) {
+      if (resumePredecessor(requireNonNull(present))) {
+        return CompletableFuture.completedStage(false);
+      }
       return segment
           .decide(child, name -> name.terminate(name.endingBy(), false))
           .thenApply(reply -> reply.kind() == Kind.DONE);
@@ -60,6 +63,16 @@ public record SegmentPassivation(SegmentSupervisor segment) {
         : present
             .replyWhenReplicated(Reply.of(Kind.DONE))
             .thenApply(reply -> reply.kind() == Kind.DONE);
+  }
+
+  /** A successor that was never created must not take the outbox with it, so the entity restarts from its stored record instead of ending. */
+  private boolean resumePredecessor(ChildController present) {
+    if (!present.activation().isUncommittedSuccessor()) {
+      return false;
+    }
+    present.activation().markOutdated();
+    segment.reconcile(present.name());
+    return true;
   }
 
   private @Nullable ChildController running(String child, Token activation) {

@@ -1,6 +1,8 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.base.thread.SerialExecutor;
+import io.supervised.engine.child.entity.Succession;
+import io.supervised.engine.child.ledger.BacklogPage;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -76,7 +78,7 @@ final class ReplicatingStateWriter implements StateWriter {
     lastRecord = record;
     if (!opened) {
       opened = true;
-      states.setMayHavePages(request.child(), ownRecord);
+      states.setMayHavePages(request.child(), ownRecord || request.succession() != null);
     }
     archived =
         current.archived() && !states.belongsInGrid(request, record) && ownRecord ? record : null;
@@ -104,9 +106,11 @@ final class ReplicatingStateWriter implements StateWriter {
   /** Returns the record with which the activation starts from a stored entry. */
   private Snapshot openWith(ChildEntry saved) {
     Snapshot record = states.recordFor(request.startId(), saved);
-    ownRecord = saved.desired().startId().equals(request.startId());
+    Succession offered = request.succession();
+    boolean succeeds = offered != null && offered.predecessor().hasSameContent(record);
+    ownRecord = !succeeds && saved.desired().startId().equals(request.startId());
     lastRecord = record;
-    return record;
+    return offered != null && succeeds ? offered.successor() : record;
   }
 
   /** The last record that the activation has read or written; null before it has read one. */
@@ -126,6 +130,12 @@ final class ReplicatingStateWriter implements StateWriter {
         ? Optional.of(
             decisions.askLater(() -> request.activation().awaitEntry(request.token()), false))
         : Optional.empty();
+  }
+
+  @Override
+  public void offerToSuccessor(Snapshot last, Snapshot next) {
+    decisions.execute(
+        () -> request.activation().offer(request.token(), new Succession(last, next)));
   }
 
   @Override
@@ -238,9 +248,15 @@ final class ReplicatingStateWriter implements StateWriter {
     states.setMayHavePages(request.child(), true);
     return decisions.askLater(
         () -> reserveNow(new Snapshot(0, content).withOldestLineage())
+            .filter(any -> !isPageOfPredecessor(page))
             .map(entry -> writes.write(name, entry))
             .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed),
         WriteOutcome.LEASE_LOST);
+  }
+
+  /** The stored record may still refer to it. */
+  private boolean isPageOfPredecessor(String page) {
+    return BacklogPage.SLOTS.contains(page) && request.activation().isUncommittedSuccessor();
   }
 
   @Override

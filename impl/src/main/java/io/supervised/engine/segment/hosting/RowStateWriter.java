@@ -25,6 +25,11 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, UUID startId)
   }
 
   @Override
+  public void offerToSuccessor(Snapshot last, Snapshot next) {
+    grid.offerToSuccessor(last, next);
+  }
+
+  @Override
   public void writeInTransaction(Snapshot state) {
     row.writeInTransaction(reserve(state));
   }
