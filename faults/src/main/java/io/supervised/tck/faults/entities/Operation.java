@@ -38,6 +38,8 @@ record Operation(
     READ_EXISTING("readExisting"),
     EXISTS("exists"),
     DELETE("delete"),
+    /** A call in which the entity deletes itself. The result is the list before. */
+    DELETE_ITSELF("deleteItself"),
     /** A cluster-wide event, which counts as a read of the list that it carries. */
     EVENT("event");
 

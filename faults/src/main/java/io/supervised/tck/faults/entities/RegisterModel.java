@@ -135,6 +135,7 @@ final class RegisterModel {
     return switch (kind) {
       case EXISTS -> answers(operation, "true", state);
       case DELETE -> answers(operation, "true", State.absent(operation.start()));
+      case DELETE_ITSELF -> answers(operation, before, State.absent(operation.start()));
       case EVENT -> answers(operation, before, state);
       case READ, READ_EXISTING -> answers(operation, before, called);
       case THROW ->

@@ -65,6 +65,13 @@ class EntityHistoriesTest {
   }
 
   @Test
+  void an_entity_that_deletes_itself_is_gone_with_that_call() {
+    legal(PLAIN, "1 2 append a a", "3 4 deleteItself - a", "5 6 exists - false", "7 8 append b b");
+    illegal(EXPLICIT, "1 2 append a a", "3 4 deleteItself - a", "5 6 exists - true");
+    illegal(PLAIN, "1 2 append a a", "3 4 deleteItself - a", "5 6 append b a,b");
+  }
+
+  @Test
   void a_deletion_takes_effect_once() {
     legal(PLAIN, "1 2 append a a", "3 9 delete - true", "4 5 append b b", "6 7 append c b,c");
     illegal(PLAIN, "1 2 append a a", "3 9 delete - true", "4 5 append b b", "6 7 append c c");

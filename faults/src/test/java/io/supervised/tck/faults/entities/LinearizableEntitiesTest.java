@@ -49,7 +49,8 @@ class LinearizableEntitiesTest {
         settings,
         RecordingClients.class,
         Register.Plain.class,
-        Register.Explicit.class)) {
+        Register.Explicit.class,
+        Register.SlowObserver.class)) {
       List<AppProcess> nodes = new ArrayList<>();
       for (String name : List.of("a", "b", "c")) {
         nodes.add(cluster.start(name, Map.of()));

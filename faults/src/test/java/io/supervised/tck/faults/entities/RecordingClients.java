@@ -108,7 +108,7 @@ class RecordingClients implements AppCommands {
 
     private void step(String id, String value) {
       Register register = registers.get(id);
-      switch (random.nextInt(8)) {
+      switch (random.nextInt(9)) {
         case 0, 1 -> record(Kind.APPEND, id, value, () -> register.append(value));
         case 2 -> {
           String key = "key" + random.nextInt(3); // shared by all nodes
@@ -117,6 +117,7 @@ class RecordingClients implements AppCommands {
         case 3 -> record(Kind.THROW, id, value, () -> register.appendAndThrow(value));
         case 4 -> record(Kind.READ, id, "", register::read);
         case 5 -> record(Kind.DELETE, id, "", () -> registers.delete(id));
+        case 6 -> record(Kind.DELETE_ITSELF, id, "", register::deleteItself);
         default -> readIfExists(id);
       }
     }
