@@ -224,7 +224,7 @@ public final class NodeWiring {
     this.lookup = new RegistryLookup(registry, names::homeOf);
     Scheduler callbacks = timer.on(threads.callbacks());
     DiscardedStateDetector discarded = new DiscardedStateDetector(
-        DiscardedStateDetector.Grid.of(registry),
+        DiscardedStateDetector.Grid.of(lookup, loop::state),
         BeanNames.index(plan.beans()),
         stateCodec,
         events,
@@ -356,7 +356,10 @@ public final class NodeWiring {
         monitor.membership,
         monitor.diagnosis,
         partitionSnapshot,
-        change -> membersChanged(change, callTimer));
+        change -> {
+          change.removed().forEach(member -> stranded.onDeparted(member.name()));
+          membersChanged(change, callTimer);
+        });
     this.effects =
         new EffectPerformer(loop, connections, gate, tieBreaker, timer, segments, events, members);
     Cluster cluster = connections.cluster();

@@ -69,7 +69,7 @@ final class StoreStartup {
         });
     store.migrateWhile(() -> loop.state().leads()
         && loop.state().members().stream().allMatch(StoreKindCheck::usesDatabase));
-    discarded.report(restored.discarded());
+    discarded.reportStored(restored.discarded(), restored.lastRound());
     marks = restored.marks();
     if (restored.lastRound() > 0) {
       long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;

@@ -1,22 +1,29 @@
 package io.supervised.engine.node.health;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.segment.directory.ChildNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -39,6 +46,9 @@ public final class StrandedMessages {
 
   private volatile NavigableMap<String, Outbox> stranded = new TreeMap<>();
 
+  /** The nodes that have left. The registry may have the state of a child without its entry, because no reply waits for that. */
+  private final Set<String> departed = ConcurrentHashMap.newKeySet();
+
   private record Outbox(int messages, Instant since) {}
 
   public StrandedMessages(
@@ -49,10 +59,17 @@ public final class StrandedMessages {
     this.scanner = scanner;
   }
 
+  /** Notes that a node has left. Never blocks. */
+  public void onDeparted(String node) {
+    if (names.beans().stream().anyMatch(SupervisedBean::everyNode)) {
+      departed.add(node);
+    }
+  }
+
   /** Scans after a change of membership. To be called periodically. */
   public void check() {
     State now = state.get();
-    if (!scannedFor.equals(now.base())
+    if ((!scannedFor.equals(now.base()) || !departed.isEmpty())
         && names.beans().stream().anyMatch(SupervisedBean::everyNode)
         && now.hasQuorum()
         && registry.isOpen()
@@ -64,7 +81,12 @@ public final class StrandedMessages {
   private void update(State now) {
     try {
       NavigableMap<String, Outbox> before = stranded;
-      stranded = now.members().get(0).id().equals(now.self().id()) ? scan(now) : new TreeMap<>();
+      Set<String> left = Set.copyOf(departed);
+      stranded =
+          now.members().get(0).id().equals(now.self().id()) ? scan(now, left) : new TreeMap<>();
+      if (now.base().equals(state.get().base())) { // else a node may have left after this epoch
+        departed.removeAll(left);
+      }
       scannedFor = now.base();
       if (!before.keySet().containsAll(stranded.keySet())) {
         problem().ifPresent(problem -> EngineLog.LOG.warn(problem.message()));
@@ -76,11 +98,25 @@ public final class StrandedMessages {
     }
   }
 
-  private NavigableMap<String, Outbox> scan(State now) {
-    NavigableMap<String, Outbox> found = new TreeMap<>();
+  private NavigableMap<String, Outbox> scan(State now, Set<String> left) {
+    Set<String> children = new HashSet<>(stranded.keySet());
+    left.forEach(node -> names
+        .declaredOn(node)
+        .getOrDefault(HeldSegments.LOCAL, List.of())
+        .forEach(child -> children.add(child.name())));
     registry.listings().forEachResident((child, entry) -> {
-      String node = names.nodeIn(child);
-      if (node != null && entry.shouldRun() && now.memberNamed(node).isEmpty()) {
+      if (names.nodeIn(child) != null) {
+        children.add(child);
+      }
+    });
+    NavigableMap<String, Outbox> found = new TreeMap<>();
+    for (String child : children) {
+      if (now.memberNamed(requireNonNull(names.nodeIn(child))).isPresent()) {
+        continue;
+      }
+      ChildEntry entry =
+          registry.read(child, Consistency.ACKNOWLEDGED).orElseGet(ChildEntry::declared);
+      if (entry.shouldRun()) {
         registry
             .readState(child, Consistency.ACKNOWLEDGED)
             .map(saved ->
@@ -89,7 +125,7 @@ public final class StrandedMessages {
             .map(messages -> new Outbox(messages, Instant.now()))
             .ifPresent(outbox -> found.put(child, stranded.getOrDefault(child, outbox)));
       }
-    });
+    }
     return found;
   }
 

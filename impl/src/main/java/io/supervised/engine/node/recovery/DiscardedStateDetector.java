@@ -6,6 +6,7 @@ import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.ChildEntry;
@@ -13,8 +14,11 @@ import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.EntryVersions;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StateSnapshot;
+import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.event.StateEvent;
 import java.util.AbstractMap;
@@ -25,6 +29,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +57,9 @@ public final class DiscardedStateDetector {
   private final Map<String, byte[]> lost = new HashMap<>();
   private boolean checkScheduled;
 
+  /** The latest round of which this node has brought an entry. */
+  private final AtomicLong knownRound = new AtomicLong();
+
   /** Read access to the registry. May block on the data grid. */
   public interface Grid {
 
@@ -57,8 +68,34 @@ public final class DiscardedStateDetector {
 
     Optional<ChildInfo> child(String name);
 
-    static Grid of(ChildRegistry registry) {
+    /** Whether the segment of a state has purged terminated children since the state was written. */
+    boolean hasPurgedSince(String key, byte[] state);
+
+    /** The round in which the oldest member was admitted; empty until this node has joined. */
+    OptionalLong oldestAdmission();
+
+    static Grid of(RegistryLookup lookup, Supplier<State> node) {
+      ChildRegistry registry = lookup.registry();
       return new Grid() {
+        @Override
+        public boolean hasPurgedSince(String key, byte[] state) {
+          String child = RegistryKey.childOf(key);
+          int segment =
+              RegistryKey.segment(child).orElseGet(() -> lookup.homeOf().applyAsInt(child));
+          Version horizon = lookup.horizon(segment).until();
+          return EntryVersions.of(state)
+              .filter(versions -> versions.written().compareTo(horizon) < 0)
+              .isPresent();
+        }
+
+        @Override
+        public OptionalLong oldestAdmission() {
+          return Stream.ofNullable(node.get().epoch())
+              .flatMap(epoch -> epoch.enrolled().values().stream())
+              .mapToLong(member -> member.since().round())
+              .min();
+        }
+
         @Override
         public byte @Nullable [] state(String key) {
           return registry.readFrame(key, Consistency.AVAILABLE).orElse(null);
@@ -97,6 +134,9 @@ public final class DiscardedStateDetector {
     } else {
       watched.putAll(states);
     }
+    watched
+        .values()
+        .forEach(state -> knownRound.accumulateAndGet(EntryCodec.round(state), Math::max));
     if (!checkScheduled) {
       scheduleCheck(CHECKS.millis());
     }
@@ -118,6 +158,48 @@ public final class DiscardedStateDetector {
         log(discarded);
       });
     }
+  }
+
+  /**
+   * Reports the stored states that have lost against states of another lineage, unless their children were deleted. Returns at once.
+   *
+   * @param lastRound the latest round in this node's store
+   */
+  public void reportStored(Map<String, byte[]> states, long lastRound) {
+    knownRound.accumulateAndGet(lastRound, Math::max);
+    if (!states.isEmpty()) {
+      timer.after(0, () -> {
+        Map<String, byte[]> doubtful = new HashMap<>(states);
+        doubtful.entrySet().removeIf(state -> !mayBePurged(state.getKey(), state.getValue()));
+        Map<String, byte[]> certain = new HashMap<>(states);
+        certain.keySet().removeAll(doubtful.keySet());
+        report(certain);
+        reportUnlessContinued(doubtful);
+      });
+    }
+  }
+
+  private void reportUnlessContinued(Map<String, byte[]> states) {
+    if (!states.isEmpty() && grid.oldestAdmission().isEmpty()) {
+      timer.after(CHECKS.millis(), () -> reportUnlessContinued(states));
+    } else if (!hasContinued()) {
+      report(states);
+    }
+  }
+
+  /** A name that is used again after its tombstone was purged starts a new lineage, as it does in a cluster that has never had its state. */
+  private boolean mayBePurged(String key, byte[] state) {
+    try {
+      return grid.hasPurgedSince(key, state);
+    } catch (RuntimeException unreachable) { // a false report does less harm than a missing one
+      OperationLog.LOG.debugf(unreachable, "horizon of '%s' not read", key);
+      return false;
+    }
+  }
+
+  /** Whether the cluster has had this node's states, because a member has remained since this node was one. */
+  private boolean hasContinued() {
+    return grid.oldestAdmission().orElse(Long.MAX_VALUE) <= knownRound.get();
   }
 
   /** Reports states, by their {@link RegistryKey}s, that are known to be discarded. Returns at once. */
@@ -189,7 +271,9 @@ public final class DiscardedStateDetector {
       candidate.setValue(present); // a write by this node as the partition began
       return false;
     }
-    EntryCodec.discardedBy(present, key, state).ifPresent(older -> discarded.add(fire(key, older)));
+    EntryCodec.discardedBy(present, key, state)
+        .filter(older -> !(hasContinued() && mayBePurged(key, state)))
+        .ifPresent(older -> discarded.add(fire(key, older)));
     return true;
   }
 

@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Detects states that the cluster has replaced with newer ones that do not descend from them. */
 @Tag("proves:state")
@@ -69,12 +72,24 @@ class DiscardedStateDetectorTest {
   private final PartitionSnapshot partition =
       new PartitionSnapshot(this::read, true, states::watch, (millis, task) -> timers.add(task));
   private boolean readable = true;
+  private Set<String> purged = Set.of();
+  private OptionalLong oldestAdmission = OptionalLong.of(9);
 
   private final class InMemory implements DiscardedStateDetector.Grid {
 
     @Override
     public byte @Nullable [] state(String key) {
       return grid.get(key);
+    }
+
+    @Override
+    public boolean hasPurgedSince(String key, byte[] state) {
+      return purged.contains(RegistryKey.childOf(key));
+    }
+
+    @Override
+    public OptionalLong oldestAdmission() {
+      return oldestAdmission;
     }
 
     @Override
@@ -209,6 +224,40 @@ class DiscardedStateDetectorTest {
     saveState("\u0005importing", 1, 9, 9);
     timers.remove().run();
     assertThat(log.with("SUPV00066")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false", "6, true"})
+  void a_state_whose_name_was_purged_and_used_again_is_reported_only_if_all_members_are_new(
+      long admission, boolean reported) {
+    saveState("purse-1", 7, 5, 3);
+    purged = Set.of("purse-1");
+    oldestAdmission = OptionalLong.of(admission);
+    rejoin();
+
+    saveState("purse-1", 1, 9, 9);
+    timers.remove().run();
+
+    assertThat(log.with("SUPV00066")).hasSize(reported ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 1 children", "7, 2 children"})
+  void a_stored_state_that_may_have_been_purged_is_judged_once_the_node_has_joined(
+      long admission, String count) {
+    saveState("purse-1", 7, 5, 3);
+    saveState("purse-2", 8, 5, 3);
+    purged = Set.of("purse-1");
+    oldestAdmission = OptionalLong.empty();
+    states.reportStored(read(), 6);
+    timers.remove().run();
+    Runnable logging = timers.remove();
+
+    oldestAdmission = OptionalLong.of(admission);
+    timers.remove().run();
+    logging.run();
+
+    assertThat(log.with("SUPV00066")).singleElement().asString().contains(count, "purse-2");
   }
 
   private void rejoin() {
