@@ -33,9 +33,11 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.infinispan.Cache;
 import org.infinispan.distribution.ch.ConsistentHash;
 import org.infinispan.distribution.ch.impl.DefaultConsistentHash;
@@ -248,7 +250,7 @@ public final class Cluster {
       PendingRequestRetrier.retryAfterTopologyChanges(cache);
       tracked.attach(new DistributedCache(cache, map));
     });
-    catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
+
     ContainerReplica replica = map.replica();
     commitTargets = new CommitTargets(
         direct,
@@ -257,11 +259,26 @@ public final class Cluster {
             : () -> CommitTargets.Storage.NONE,
         replica::view);
     replica.attach();
-    new DisplacedCopy(cache, replica, map, events::verdict, senders).attach();
+    BooleanSupplier owesEntries = keepCopyInMerges(cache, map, events, senders);
+    catchUp.ifPresent(
+        guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view()), owesEntries));
     HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), events);
     cache.addListener(listener);
     listener.reportTopology();
     return map;
+  }
+
+  /** Returns whether this node may have entries that the other owners lack. The rounds of a partitioned registry repair any merge. */
+  private BooleanSupplier keepCopyInMerges(
+      Cache<String, byte[]> cache, CacheMap map, ClusterEvents events, Executor senders) {
+    if (isGridProvided() && !options.distributed()) {
+      MergeRepair repair = new MergeRepair(cache, map, senders);
+      repair.attach();
+      return repair::owesEntries;
+    }
+    DisplacedCopy copy = new DisplacedCopy(cache, map.replica(), map, events::verdict, senders);
+    copy.attach();
+    return copy::owesEntries;
   }
 
   /** A node with a store starts its data before the members can refuse it. */
@@ -329,6 +346,22 @@ public final class Cluster {
   public void probe(List<Member> nodes, Duration lease, Consumer<Set<UUID>> responding) {
     Duration silence = Collections.max(List.of(lease.dividedBy(3), MIN_LINK_SILENCE));
     ownTransport().ifPresent(transport -> transport.probe(nodes, silence, responding));
+  }
+
+  /**
+   * Removes the nodes from the data grid that are none of these members and have stopped responding, unless the grid is the application's. Every
+   * write would wait for them, and they have no lease that could expire. Returns at once.
+   */
+  public void evictSilentNonMembers(List<Member> members, Duration lease) {
+    GridConnection open = connection;
+    if (open != null) {
+      // the next call comes within a sixth of the lease, so the writes wait no longer than for a
+      // member
+      Duration silence =
+          Collections.max(List.of(lease.multipliedBy(2).dividedBy(3), MIN_LINK_SILENCE));
+      open.grid()
+          .suspectAllBut(members.stream().map(Member::data).collect(Collectors.toSet()), silence);
+    }
   }
 
   /** Leaves the other nodes' grid until {@link #rejoin}, unless it is the application's. Returns at once. */

@@ -6,7 +6,6 @@ import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.DirectWrites;
-import io.supervised.engine.registry.replica.EntryRestorer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.infinispan.Cache;
 import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.impl.InternalDataContainer;
@@ -38,13 +36,12 @@ public final class DisplacedCopy {
   private final Cache<String, byte[]> cache;
   private final InternalDataContainer<Object, Object> container;
   private final DirectWrites.Replica replica;
-  private final ReplicatedMap map;
+
   private final Supplier<Verdict> verdicts;
-  private final Executor blockingExecutor;
+  private final CopySharer sharer;
 
   private final List<Map<String, byte[]>> kept = new ArrayList<>();
   private Verdict whenDisplaced = Verdict.MERGE_ALL;
-  private List<Map<String, byte[]>> toShare = List.of();
 
   @SuppressWarnings("unchecked") // the container holds the storage format
   DisplacedCopy(
@@ -56,13 +53,18 @@ public final class DisplacedCopy {
     this.cache = cache;
     this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
     this.replica = replica;
-    this.map = map;
+
     this.verdicts = verdicts;
-    this.blockingExecutor = blockingExecutor;
+    this.sharer = new CopySharer(map, () -> cache.getStatus().allowInvocations(), blockingExecutor);
   }
 
   void attach() {
     cache.addListener(this);
+  }
+
+  /** Whether this node may have entries that the other owners lack, because it has not yet dropped or shared its copy. */
+  synchronized boolean owesEntries() {
+    return !kept.isEmpty() || sharer.isPending();
   }
 
   @TopologyChanged
@@ -74,7 +76,7 @@ public final class DisplacedCopy {
         endTransfer(event); // before the topology is installed, so that no read misses an entry
       }
     } else if (includesThisNode(event.getWriteConsistentHashAtEnd())) {
-      shareWithOtherOwners(event.getWriteConsistentHashAtEnd());
+      sharer.shareWith(event.getWriteConsistentHashAtEnd());
     } else if (!isPartitioned()) {
       setAside(event.getWriteConsistentHashAtEnd().getNumSegments());
     }
@@ -86,17 +88,14 @@ public final class DisplacedCopy {
 
   private void keepIfOutlived(TopologyChangedEvent<String, byte[]> event) {
     ConsistentHash next = event.getWriteConsistentHashAtEnd();
-    if (toShare.isEmpty()
+    if (includesThisNode(event.getWriteConsistentHashAtStart())
         && !includesThisNode(next)
         && cache.getStatus().allowInvocations()
-        && verdicts.get().outlived().containsAll(ids(next.getMembers()))) {
-      toShare = IntStream.range(0, next.getNumSegments())
-          .mapToObj(
-              segment -> DistributedCache.copyOf(container, EvictingContainer.of(cache), segment))
-          .filter(entries -> !entries.isEmpty())
-          .toList();
-      if (!toShare.isEmpty()) {
-        ClusterLog.LOG.copyRestored(toShare.stream().mapToLong(Map::size).sum());
+        && verdicts.get().hasOutlived(ids(next.getMembers()))) {
+      List<Map<String, byte[]>> copy = DistributedCache.copyOf(cache);
+      sharer.add(copy);
+      if (!copy.isEmpty()) {
+        ClusterLog.LOG.copyRestored(copy.stream().mapToLong(Map::size).sum());
       }
     }
   }
@@ -127,10 +126,13 @@ public final class DisplacedCopy {
   private void endTransfer(TopologyChangedEvent<String, byte[]> event) {
     ConsistentHash next = event.getReadConsistentHashAtEnd();
     List<UUID> sources = ids(event.getReadConsistentHashAtStart().getMembers());
+    long size = kept.stream().mapToLong(Map::size).sum();
     if (whenDisplaced.needsOwnCopy(sources, ids(next.getMembers()))) {
-      ClusterLog.LOG.copyRestored(kept.stream().mapToLong(Map::size).sum());
+      ClusterLog.LOG.copyRestored(size);
       kept.forEach(entries -> entries.forEach(this::putIfNewer));
-      toShare = List.copyOf(kept);
+      sharer.add(kept);
+    } else {
+      ClusterLog.LOG.copyDropped(size);
     }
     kept.clear();
   }
@@ -139,31 +141,6 @@ public final class DisplacedCopy {
     if (EntryCodec.isNewer(entry, replica.get(key))) {
       replica.putIfNewer(replica.segmentOf(key), key, entry);
       replica.journal(key, entry, () -> {}); // a compaction may have dropped it
-    }
-  }
-
-  /** Nodes that join later receive the entries by state transfer. */
-  private void shareWithOtherOwners(ConsistentHash owners) {
-    List<Map<String, byte[]>> segments = toShare;
-    toShare = List.of();
-    if (!segments.isEmpty() && owners.getMembers().size() > 1) {
-      blockingExecutor.execute(() -> share(segments));
-    }
-  }
-
-  private void share(List<Map<String, byte[]>> segments) {
-    try {
-      EntryRestorer restorer = new EntryRestorer(map);
-      long failed = 0;
-      for (Map<String, byte[]> entries : segments) {
-        Map<String, byte[]> unconfirmed = restorer.repair(entries);
-        failed += restorer.repair(unconfirmed).size();
-      }
-      if (failed > 0) {
-        ClusterLog.LOG.copyNotShared(failed);
-      }
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
     }
   }
 

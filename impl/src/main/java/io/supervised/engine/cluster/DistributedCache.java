@@ -99,6 +99,17 @@ public final class DistributedCache implements PartitionedCache {
     return entries;
   }
 
+  /** The entries of each segment of which this node has any. */
+  @SuppressWarnings("unchecked") // the container holds the storage format
+  static List<Map<String, byte[]>> copyOf(Cache<String, byte[]> cache) {
+    InternalDataContainer<Object, Object> container =
+        ComponentRegistry.componentOf(cache, InternalDataContainer.class);
+    return IntStream.range(0, cache.getCacheConfiguration().clustering().hash().numSegments())
+        .mapToObj(segment -> copyOf(container, EvictingContainer.of(cache), segment))
+        .filter(entries -> !entries.isEmpty())
+        .toList();
+  }
+
   @Override
   public void observe(Observer added) {
     observer = added;

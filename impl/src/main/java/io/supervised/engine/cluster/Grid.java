@@ -3,6 +3,9 @@ package io.supervised.engine.cluster;
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.core.replica.RejoinRule.Verdict;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.infinispan.Cache;
 
@@ -24,6 +27,12 @@ public interface Grid {
 
   /** Sets the source of what this node knows when partitions meet. The application's data grid always merges them. */
   default void decideRejoinsBy(Supplier<Verdict> source) {}
+
+  /**
+   * Has the other nodes that run the cache removed, unless they answer a probe in time. The application's data grid is left to its own failure
+   * detector. Thread-safe; returns at once.
+   */
+  default void suspectAllBut(Set<UUID> members, Duration silence) {}
 
   /** The number of entries that this node holds, also while {@link #start} receives them. Thread-safe. */
   int localEntries();

@@ -78,7 +78,7 @@ final class OwnCacheManager {
   /** Connects the channel without starting the node's cache. */
   void connect(JChannel channel) {
     manager.start();
-    GridEventLogger.install(GlobalComponentRegistry.of(manager));
+    GridEventLogger.install(GlobalComponentRegistry.of(manager), options.distributed());
     Transport transport = GlobalComponentRegistry.of(manager).getComponent(Transport.class);
     if (!(transport instanceof JGroupsTransport jgroups) || jgroups.getChannel() != channel) {
       throw ClusterLog.LOG.foreignChannel(String.valueOf(transport));

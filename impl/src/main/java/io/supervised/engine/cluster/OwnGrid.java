@@ -9,6 +9,10 @@ import io.supervised.engine.cluster.patch.PendingRequestRetrier;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.replica.RejoinRule.Verdict;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
@@ -61,6 +65,15 @@ final class OwnGrid implements Grid {
   @Override
   public void decideRejoinsBy(Supplier<Verdict> source) {
     verdicts = source;
+  }
+
+  @Override
+  public void suspectAllBut(Set<UUID> members, Duration silence) {
+    Set<UUID> others = new HashSet<>(caches.holders());
+    others.removeAll(members);
+    if (!others.isEmpty()) {
+      channel.suspect(others, silence);
+    }
   }
 
   @Override

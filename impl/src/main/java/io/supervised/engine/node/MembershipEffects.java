@@ -104,6 +104,9 @@ final class MembershipEffects {
     connections
         .cluster()
         .probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
+    if (state.hasQuorum()) {
+      connections.cluster().evictSilentNonMembers(state.members(), lease);
+    }
     connections.network().expectSilence(idlePeers(state));
     problems.linksBroken(LinkWatcher.brokenLinks(state));
   }

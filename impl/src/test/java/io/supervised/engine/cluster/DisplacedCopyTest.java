@@ -11,18 +11,24 @@ import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.testing.LogCapture;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.infinispan.context.Flag;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.statetransfer.CommitManager;
 import org.infinispan.topology.LocalTopologyManager;
+import org.jgroups.protocols.FD_ALL3;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +43,9 @@ class DisplacedCopyTest {
   private final List<TestGrid> grids = new ArrayList<>();
   private List<TestGrid> majority;
   private TestGrid returning;
+  private final List<DisplacedCopy> copies = new ArrayList<>();
+  private volatile Executor sharing = task -> new Thread(task).start();
+  private final LogCapture log = new LogCapture();
 
   private void cutOffOneNode(boolean partitioned) throws Exception {
     start(partitioned);
@@ -49,13 +58,14 @@ class DisplacedCopyTest {
       grids.add(grid);
       ContainerReplica replica =
           new ContainerReplica(grid.cache(), Optional.empty(), TestGrid.refusedWrites());
-      new DisplacedCopy(
-              grid.cache(),
-              replica,
-              TestGrid.map(grid.cache()),
-              () -> grid.verdict,
-              task -> new Thread(task).start())
-          .attach();
+      DisplacedCopy copy = new DisplacedCopy(
+          grid.cache(),
+          replica,
+          TestGrid.map(grid.cache()),
+          () -> grid.verdict,
+          task -> sharing.execute(task));
+      copy.attach();
+      copies.add(copy);
     }
     majority = grids.subList(0, 2);
     returning = grids.get(2);
@@ -76,6 +86,7 @@ class DisplacedCopyTest {
   @AfterEach
   void close() {
     grids.forEach(TestGrid::close);
+    log.close();
   }
 
   @Test
@@ -91,6 +102,7 @@ class DisplacedCopyTest {
         .allSatisfy(grid -> assertThat(entries(grid))
             .containsOnlyKeys("changed")
             .containsEntry("changed", TestFrames.running(2)));
+    assertThat(log.with("SUPV07907")).hasSize(1);
   }
 
   @ParameterizedTest
@@ -144,6 +156,41 @@ class DisplacedCopyTest {
     heal(grids);
 
     assertAllHaveTheEntriesOfBothSides();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_node_shares_its_copy_although_the_other_side_has_admitted_a_node_that_it_never_met(
+      boolean partitioned) throws Exception {
+    cutOffOneNode(partitioned);
+    Queue<Runnable> held = new ConcurrentLinkedQueue<>();
+    sharing = held::add;
+    TestGrid known = majority.get(0);
+    returning.verdict =
+        new Verdict(false, Set.of(), ids(List.of(known, returning)), ids(List.of(known)));
+
+    heal(grids);
+    awaitCommonTopology(grids);
+    await().atMost(SOON).until(() -> !held.isEmpty());
+    assertThat(copies).map(DisplacedCopy::owesEntries).containsExactly(false, false, true);
+    held.remove().run();
+
+    assertAllHaveTheEntriesOfBothSides();
+    assertThat(copies).noneMatch(DisplacedCopy::owesEntries);
+  }
+
+  @Test
+  void a_node_that_is_cut_off_before_its_admission_is_removed_without_the_failure_detector()
+      throws Exception {
+    start(false);
+    grids.forEach(grid -> GridPartitions.stack(grid).removeProtocol(FD_ALL3.class));
+    GridPartitions.silence(GridPartitions.stack(returning));
+
+    majority.get(0).grid().suspectAllBut(ids(majority), Duration.ofSeconds(1));
+
+    awaitCommonTopology(majority);
+    assertThat(majority.get(0).channel().members()).isEqualTo(ids(majority));
+    GridPartitions.isolate(returning);
   }
 
   private void assertAllHaveTheEntriesOfBothSides() {

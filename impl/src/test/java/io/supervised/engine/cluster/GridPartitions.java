@@ -54,7 +54,7 @@ public final class GridPartitions {
     silence(node.grid().channel().raw().getProtocolStack());
   }
 
-  private static void silence(ProtocolStack stack) throws Exception {
+  static void silence(ProtocolStack stack) throws Exception {
     stack.insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
   }
 
@@ -81,9 +81,12 @@ public final class GridPartitions {
 
   /** Installs a view without the other members. */
   public static void isolate(TestGrid grid) {
-    JChannel channel = grid.channel().raw();
+    isolate(grid.channel().raw());
+  }
+
+  static void isolate(JChannel channel) {
     ViewId next = new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
-    GMS membership = stack(grid).findProtocol(GMS.class);
+    GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
     membership.installView(new View(next, List.of(channel.getAddress())));
   }
 

@@ -133,6 +133,10 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
     return member;
   }
 
+  public Grid grid() {
+    return grid;
+  }
+
   public GroupChannel channel() {
     return grid.channel();
   }

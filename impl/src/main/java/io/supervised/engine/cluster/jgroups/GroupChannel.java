@@ -6,11 +6,13 @@ import io.supervised.engine.cluster.patch.GridDiscovery;
 import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.GridTransport;
 import io.supervised.engine.cluster.patch.SplitDetector;
+import io.supervised.engine.cluster.patch.SuspectVerifier;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -129,6 +131,13 @@ public final class GroupChannel {
         instanceof GridMembership membership) {
       membership.probe(member -> silent.contains(ForkedFrameChannel.uuid(member)));
     }
+  }
+
+  /** As {@link #suspect(Set)}, for members that may be healthy, and so have this long to answer. Not for the application's channel. */
+  public void suspect(Set<UUID> nodes, Duration silence) {
+    own(SuspectVerifier.class)
+        .ifPresent(verifier ->
+            verifier.watch(member -> nodes.contains(ForkedFrameChannel.uuid(member)), silence));
   }
 
   /** Simulates a kill: the sockets close, no member is notified, and this node installs a view of itself alone. */

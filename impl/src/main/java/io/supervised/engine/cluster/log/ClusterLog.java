@@ -146,7 +146,7 @@ public interface ClusterLog extends BasicLogger {
   @Message(
       id = 7902,
       value =
-          "%d restored entries have not reached the other nodes, so only this node has them. Keep it running, and restart the others one at a time")
+          "%d restored entries have not reached the other nodes, so only this node has them. It keeps trying. Keep it running, and check its connections to the others")
   void copyNotShared(long entries);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -155,6 +155,30 @@ public interface ClusterLog extends BasicLogger {
       value =
           "Comparison %d of the replicas of %s took %d ms and left %d entries to verify. Writes wait until none is left")
   void mergeProgress(int pass, List<?> members, long millis, int differing);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7907,
+      value =
+          "This node has received the entries of the nodes that continued without it, and has dropped its previous copy of %d entries."
+              + " As after a crash, its changes that were never acknowledged are gone")
+  void copyDropped(long entries);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7905,
+      value =
+          "Partitions of the application's data grid have merged. This node writes its %d entries to the other nodes, except where they have newer ones."
+              + " Returning and new nodes start no child until then")
+  void sharingAfterMerge(long entries);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7906,
+      value =
+          "All nodes with a complete copy of the registry have left this node's data grid during a state transfer."
+              + " If none of them returns, and no store has their entries, check the states of the children")
+  void sourcesLeft();
 
   @Message(
       id = 7904,

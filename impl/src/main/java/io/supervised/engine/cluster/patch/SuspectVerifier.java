@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.MergeView;
@@ -36,6 +38,13 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
   private static final class Suspicion {
     int probes;
     boolean confirmed;
+
+    /** The probes of a member that is only watched; 0 once there is a reason to suspect it. */
+    int patience;
+
+    Suspicion(int patience) {
+      this.patience = patience;
+    }
   }
 
   public SuspectVerifier() {
@@ -59,9 +68,22 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
   synchronized void suspect(Collection<Address> suspected, boolean confirmed) {
     for (Address member : suspected) {
       if (members.contains(member) && !member.equals(local_addr)) {
-        suspicions.computeIfAbsent(member, none -> new Suspicion()).confirmed |= confirmed;
+        Suspicion suspicion = suspicions.computeIfAbsent(member, none -> new Suspicion(0));
+        suspicion.confirmed |= confirmed;
+        suspicion.patience = 0;
       }
     }
+    if (next == null) {
+      schedule(0);
+    }
+  }
+
+  /** Starts probing members that nothing has made suspect, and convicts those that stay silent for that long. Returns at once. */
+  public synchronized void watch(Predicate<Address> selected, Duration silence) {
+    int patience = (int) (silence.toMillis() * PROBES / timeout);
+    members.stream()
+        .filter(member -> selected.test(member) && !member.equals(local_addr))
+        .forEach(member -> suspicions.putIfAbsent(member, new Suspicion(patience)));
     if (next == null) {
       schedule(0);
     }
@@ -81,7 +103,7 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
     synchronized (this) {
       suspicions.forEach((member, suspicion) -> {
         int limit = !suspicion.confirmed && isConnected(member) ? PROBES_WHILE_CONNECTED : PROBES;
-        if (suspicion.probes++ >= limit) {
+        if (suspicion.probes++ >= Math.max(limit, suspicion.patience)) {
           convicted.add(member);
           suspicion.probes = 1;
         }
@@ -119,7 +141,7 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
     members = view.getMembers();
     suspicions.keySet().retainAll(members);
     if (view instanceof MergeView) { // each of its members has just answered the merge
-      suspicions.replaceAll((member, outdated) -> new Suspicion());
+      suspicions.replaceAll((member, outdated) -> new Suspicion(outdated.patience));
     }
   }
 

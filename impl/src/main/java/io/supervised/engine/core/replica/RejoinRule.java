@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -64,7 +65,15 @@ public final class RejoinRule {
      */
     public boolean needsOwnCopy(Collection<UUID> sources, Collection<UUID> members) {
       return Collections.disjoint(sources, members) // against a majority that dies during a rejoin
-          || outlived.containsAll(sources); // each side has taken the other for dead
+          || hasOutlived(sources); // each side has taken the other for dead
+    }
+
+    /** Whether this node has continued without all of these nodes that it knows. The others can have its writes only from those. */
+    public boolean hasOutlived(Collection<UUID> nodes) {
+      List<UUID> known = nodes.stream()
+          .filter(node -> acquainted.contains(node) || outlived.contains(node))
+          .toList();
+      return !known.isEmpty() && outlived.containsAll(known);
     }
   }
 
@@ -91,6 +100,11 @@ public final class RejoinRule {
       }
     }
     outlived.addAll(evicted(state));
+    if (state.epoch()
+        != null) { // also the nodes that were evicted between two incarnations of this one
+      Set<UUID> members = state.members().stream().map(Member::data).collect(Collectors.toSet());
+      acquainted.stream().filter(node -> !members.contains(node)).forEach(outlived::add);
+    }
     forgetOldest(contributors.keySet());
     forgetOldest(acquainted);
     forgetOldest(outlived);

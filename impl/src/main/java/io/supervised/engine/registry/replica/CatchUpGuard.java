@@ -10,20 +10,26 @@ import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.replica.ReplicaRequest.Copy;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
  * Keeps a node from reading its copy of a replicated registry while that copy is stale or incomplete. An evicted node can be admitted again
- * before its data grid has noticed the eviction, and the copy is set aside before the data grid transfers the current entries. Thread-safe.
+ * before its data grid has noticed the eviction, and the copy is set aside before the data grid transfers the current entries. A node that
+ * has become an owner can also still lack the entries that another one writes back. Thread-safe.
  */
 public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
 
   private static final long READ_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long REPLY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long POLL_MILLIS = 20;
+
+  /** Reported by a node that may have entries that the others lack. It matches no view. */
+  private static final GridView OWING = new GridView(-2, Set.of());
 
   /**
    * This node's membership at one moment.
@@ -37,8 +43,13 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
   private final ReplicaChannel channel;
   private volatile Supplier<GridView> readable = () -> GridView.NONE;
 
-  /** The incarnation that has missed no write. The first one receives all entries when its cache starts. */
-  private volatile NodeId current;
+  private volatile BooleanSupplier owesEntries = () -> false;
+
+  /** The incarnation that receives all entries when its cache starts, if their sources survive and are current. */
+  private final NodeId first;
+
+  /** The incarnation that is known to have missed no write. */
+  private volatile NodeId current = NodeId.NONE;
 
   public CatchUpGuard(ReplicaContext context, FrameChannel frames) {
     this(
@@ -52,7 +63,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     this.membership = membership;
     this.segmentOf = segmentOf;
     this.channel = channel;
-    this.current = membership.get().incarnation();
+    this.first = membership.get().incarnation();
     channel.handle(ReplicaRequest.COPY, (from, unused) -> copy());
   }
 
@@ -65,8 +76,14 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     return new Membership(state.self().id(), state.hasQuorum(), state.isInSync(), peers);
   }
 
-  /** Sets the source of the cache's view, which is {@link GridView#NONE} until this node has received all entries. */
-  public void attach(Supplier<GridView> view) {
+  /**
+   * Connects the guard to the cache.
+   *
+   * @param view is {@link GridView#NONE} until this node has received all entries
+   * @param owing whether this node may have entries that the other owners lack
+   */
+  public void attach(Supplier<GridView> view, BooleanSupplier owing) {
+    owesEntries = owing;
     readable = view;
   }
 
@@ -77,7 +94,11 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
 
   private Copy copy() {
     Membership now = membership.get();
-    return new Copy(now.isInSync() && now.incarnation().equals(current), readable.get());
+    GridView view =
+        readable.get(); // first, because a node owes its entries before its view changes
+    return owesEntries.getAsBoolean()
+        ? new Copy(false, OWING)
+        : new Copy(now.isInSync() && now.incarnation().equals(current), view);
   }
 
   @Override
@@ -110,9 +131,15 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     return read(segmentOf.applyAsInt(key), read);
   }
 
-  /** The copy is current if a member with a current copy has the same view, or if all members with a copy do. */
+  /**
+   * The copy is current if a member with a current copy has the same view, or if all members with a copy do. For the first incarnation, their
+   * views need only include the same nodes.
+   */
   private boolean confirm(Membership now, GridView view) {
-    if (!now.hasQuorum() || view.members().isEmpty()) {
+    boolean isFirst = now.incarnation().equals(first);
+    if (!now.hasQuorum()) {
+      return isFirst; // a starting node reads before it joins, and starts no child without quorum
+    } else if (view.members().isEmpty()) {
       return false;
     }
     long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
@@ -124,7 +151,12 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
         .values();
     boolean confirmed = copies.contains(new Copy(true, view))
         || (copies.size() == now.peers().size()
-            && copies.stream().map(Copy::view).allMatch(List.of(view, GridView.NONE)::contains));
+            && copies.stream()
+                .map(Copy::view)
+                .allMatch(other -> other.equals(GridView.NONE)
+                    || (isFirst
+                        ? other.members().containsAll(view.members())
+                        : other.equals(view))));
     if (confirmed) {
       current = now.incarnation();
     }

@@ -146,7 +146,9 @@ class PatchLinkageTest {
   void the_libraries_contain_the_texts_that_patches_match() {
 
     assertThat(new String(bytes("org/infinispan/util/logging/events/Messages_$bundle"), ISO_8859_1))
-        .contains(GridEventLogger.SPLIT_BRAIN + ": Lost at least half");
+        .contains(GridEventLogger.SPLIT_BRAIN + ": Lost at least half")
+        .contains(
+            GridEventLogger.LOST_DATA.stream().map(id -> id + ": Lost data").toList());
   }
 
   private static boolean mayOverride(ClassNode type, MethodNode method) {

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +71,18 @@ class SuspectVerifierTest {
     rounds(SuspectVerifier.PROBES + 1);
 
     assertThat(convicted).containsExactly(ann, ann);
+  }
+
+  @Test
+  void a_watched_member_is_convicted_only_after_the_whole_silence() {
+    verifier.unsuspect(ann);
+    verifier.watch(bob::equals, Duration.ofMillis(3 * verifier.getTimeout()));
+
+    rounds(3 * SuspectVerifier.PROBES);
+    assertThat(convicted).isEmpty();
+
+    rounds(1);
+    assertThat(convicted).containsExactly(bob);
   }
 
   private void rounds(int count) {

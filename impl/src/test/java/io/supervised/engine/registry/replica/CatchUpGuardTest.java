@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,11 +53,34 @@ class CatchUpGuardTest {
   }
 
   @Test
-  void a_node_that_was_never_evicted_needs_no_confirmation() {
+  void a_node_that_was_never_evicted_needs_no_common_topology() {
     reader.sees(stale);
     peer.sees(merged);
 
     assertThat(reader.read()).isEqualTo(stale);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_node_reads_only_once_a_peer_has_shared_its_restored_copy(boolean evicted) {
+    if (evicted) {
+      reader.evict();
+    }
+    reader.sees(merged);
+    peer.sees(merged);
+    peer.refusals.set(3);
+
+    assertThat(reader.read()).isEqualTo(merged);
+    assertThat(peer.refusals).hasNegativeValue();
+  }
+
+  @Test
+  void a_new_node_reads_only_once_its_peers_have_noticed_the_merge_with_its_partition() {
+    reader.sees(merged);
+    peer.sees(new GridView(7, Set.of(peer.address)), resolving, merged);
+
+    assertThat(reader.read()).isEqualTo(merged);
+    assertThat(peer.view).isEqualTo(merged);
   }
 
   @Test
@@ -73,6 +97,10 @@ class CatchUpGuardTest {
     final UUID address = UUID.randomUUID();
     volatile NodeId incarnation = new NodeId(UUID.randomUUID());
     volatile boolean hasQuorum = true;
+
+    /** The number of requests for which this node still owes entries. */
+    final AtomicInteger refusals = new AtomicInteger();
+
     volatile GridView view = GridView.NONE;
     volatile List<UUID> peers = List.of();
     final CatchUpGuard guard = new CatchUpGuard(
@@ -92,10 +120,12 @@ class CatchUpGuardTest {
     /** Each query of the guard gets the next view, and the last one stays. */
     void sees(GridView... views) {
       Queue<GridView> coming = new ArrayDeque<>(List.of(views));
-      guard.attach(() -> {
-        view = coming.size() > 1 ? coming.remove() : coming.element();
-        return view;
-      });
+      guard.attach(
+          () -> {
+            view = coming.size() > 1 ? coming.remove() : coming.element();
+            return view;
+          },
+          () -> refusals.getAndDecrement() > 0);
     }
 
     GridView read() {
