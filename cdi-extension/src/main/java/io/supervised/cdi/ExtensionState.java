@@ -46,6 +46,7 @@ final class ExtensionState {
   private final Deployment deployment = runtime.deployment();
   private final SupervisedPoints points = new SupervisedPoints(deployment.types());
   private final StartupAndShutdown startupAndShutdown = new StartupAndShutdown();
+  private final ModuleStarts modules = new ModuleStarts(runtime);
 
   /** By bean class, because an observer does not know its bean before CDI 4.0, as on TomEE 9. */
   private final Map<Class<?>, Class<? extends Annotation>> scopes = new ConcurrentHashMap<>();
@@ -91,12 +92,15 @@ final class ExtensionState {
     deployment.enabled(event.getBean(), event.getAnnotated());
     if (event.getAnnotated() instanceof AnnotatedType<?> type) {
       scopes.putIfAbsent(type.getJavaClass(), event.getBean().getScope());
+      modules.see(type.getJavaClass());
     }
   }
 
   <T> void guard(ProcessObserverMethod<T, ?> event) {
-    startupAndShutdown.see(event, this::stop);
     Class<?> bean = event.getObserverMethod().getBeanClass();
+    if (!deployment.isSupervised(bean)) {
+      startupAndShutdown.see(event, this::stop);
+    }
     AnnotatedMethod<?> method =
         event instanceof ProcessSyntheticObserverMethod ? null : event.getAnnotatedMethod();
     boolean usesMetadata = method != null
@@ -105,7 +109,7 @@ final class ExtensionState {
     Class<? extends Annotation> scope = scopes.getOrDefault(bean, Dependent.class);
     if (!ofChildren && runtime.subscribe(event.getObserverMethod(), scope, usesMetadata)) {
       ClusterObservers.restrict(event, this::transactions);
-    } else if (deployment.isSupervised(bean)) {
+    } else if (deployment.isSupervised(bean) && method != null) {
       ClusterObservers.handOn(event, bean, this::supervisor);
     } else {
       ClusterObservers.guard(event, this::transactions);
@@ -131,13 +135,16 @@ final class ExtensionState {
     runtime.childPoints().publish(event, container(), runtime.beans(), this::supervisor);
     SupervisorPoints.publish(
         event, runtime.supervisorNames(), name -> supervisor().named(name));
-    startupAndShutdown.publish(event, runtime::start);
+    modules.publish(
+        event,
+        runtime.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
+        startupAndShutdown.startup());
     publishHealth(event, runtime.beans());
-    event.addObserverMethod(new ForwardingObserver(
+    event.addObserverMethod(ForwardingObserver.first(
         ClusterWide.Literal.INSTANCE,
         (fired, metadata) -> runtime.forward(fired, metadata, false)));
     event.addObserverMethod(
-        new ForwardingObserver(Durable.Literal.INSTANCE, runtime.durableEvents()::forward));
+        ForwardingObserver.first(Durable.Literal.INSTANCE, runtime.durableEvents()::forward));
     event
         .addBean()
         .types(EventDelivery.class)
@@ -166,29 +173,16 @@ final class ExtensionState {
     runtime.warnOfBypassedStubs();
   }
 
-  /** A server may accept requests from now on, and continues to do so if the start fails. */
   void initializing() {
-    runtime.initializing();
-    supervisor().expectStart();
+    modules.initializing();
   }
 
   void handshake(Principal user, Predicate<String> hasRole) {
     runtime.handshake(user, hasRole);
   }
 
-  /** Called once the application context is initialized. Observers of {@code Startup} run next, and prepare what children need. */
   void initialized() {
-    try {
-      runtime.initialized();
-    } catch (RuntimeException | Error failed) {
-      supervisor().abandonStart(failed);
-      throw failed;
-    }
-    if (startupAndShutdown.isStartupObserved()) {
-      runtime.startWhenNeeded();
-    } else {
-      runtime.start();
-    }
+    modules.initialized();
   }
 
   void stop() {

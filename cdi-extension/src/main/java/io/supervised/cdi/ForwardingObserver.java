@@ -9,27 +9,44 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
- * Observes every event with a qualifier before all other observers, and passes it on. It is not built with a configurator,
- * because Weld would then wrap its exceptions.
+ * A synthetic observer that passes its events on. It is not built with a configurator, because Weld would then wrap its exceptions, and
+ * ignore {@link #notify(Object)}.
  */
-record ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata> target)
-    implements ObserverMethod<Object> {
+record ForwardingObserver<T>(
+    Class<?> bean,
+    Type type,
+    Set<Annotation> qualifiers,
+    int priority,
+    Consumer<EventContext<T>> target)
+    implements ObserverMethod<T> {
+
+  /** Observes every event with a qualifier before all other observers. */
+  static ObserverMethod<Object> first(
+      Annotation qualifier, BiConsumer<Object, EventMetadata> target) {
+    return new ForwardingObserver<>(
+        SupervisedExtension.class,
+        Object.class,
+        Set.of(qualifier),
+        Integer.MIN_VALUE,
+        fired -> target.accept(fired.getEvent(), fired.getMetadata()));
+  }
 
   @Override
   public Class<?> getBeanClass() {
-    return SupervisedExtension.class;
+    return bean;
   }
 
   @Override
   public Type getObservedType() {
-    return Object.class;
+    return type;
   }
 
   @Override
   public Set<Annotation> getObservedQualifiers() {
-    return Set.of(qualifier);
+    return qualifiers;
   }
 
   @Override
@@ -44,11 +61,27 @@ record ForwardingObserver(Annotation qualifier, BiConsumer<Object, EventMetadata
 
   @Override
   public int getPriority() {
-    return Integer.MIN_VALUE;
+    return priority;
   }
 
   @Override
-  public void notify(EventContext<Object> fired) {
-    target.accept(fired.getEvent(), fired.getMetadata());
+  public void notify(EventContext<T> fired) {
+    target.accept(fired);
+  }
+
+  /** WildFly wraps the observers of the start and end of an EAR's modules, and calls only this method, whose default does nothing. */
+  @Override
+  public void notify(T event) {
+    target.accept(new EventContext<>() {
+      @Override
+      public T getEvent() {
+        return event;
+      }
+
+      @Override
+      public EventMetadata getMetadata() {
+        throw new UnsupportedOperationException("the container has passed no metadata");
+      }
+    });
   }
 }

@@ -12,11 +12,16 @@ import jakarta.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the node when the application is initialized, after the application's own observers, or after those of {@code Startup} if it has
- * any. Stops it at the first sign that the application is shutting down.
+ * Tells {@link ModuleStarts} when the archive of this library is initialized. Stops the node at
+ * the first sign that the application is shutting down.
  */
 @ApplicationScoped
 public class Lifecycle {
+
+  /** Half of the minimum priority, since containers may compare priorities by subtraction. */
+  static final int FIRST = Integer.MIN_VALUE / 2;
+
+  static final int AFTER_APPLICATION = LIBRARY_AFTER + 900;
 
   private final @Nullable SupervisedExtension extension;
 
@@ -30,16 +35,14 @@ public class Lifecycle {
     this.extension = extension;
   }
 
-  /** Half of the minimum priority, since containers may compare priorities by subtraction. */
-  public void prepare(
-      @Observes @Priority(Integer.MIN_VALUE / 2) @Initialized(ApplicationScoped.class) Object any) {
+  public void prepare(@Observes @Priority(FIRST) @Initialized(ApplicationScoped.class) Object any) {
     if (extension != null) {
       extension.initializing();
     }
   }
 
   public void start(
-      @Observes @Priority(LIBRARY_AFTER + 900) @Initialized(ApplicationScoped.class) Object any) {
+      @Observes @Priority(AFTER_APPLICATION) @Initialized(ApplicationScoped.class) Object any) {
     if (extension != null) {
       extension.initialized();
     }

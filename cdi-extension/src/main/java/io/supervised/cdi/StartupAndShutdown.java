@@ -1,9 +1,9 @@
 package io.supervised.cdi;
 
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import java.lang.reflect.Type;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +16,6 @@ final class StartupAndShutdown {
   private static final String STARTUP = "jakarta.enterprise.event.Startup";
   private static final String SHUTDOWN = "jakarta.enterprise.event.Shutdown";
 
-  /** Half of the maximum, since containers may compare priorities by subtraction. */
-  private static final int LAST = Integer.MAX_VALUE / 2;
-
   private @Nullable Type startup;
 
   /**
@@ -30,27 +27,21 @@ final class StartupAndShutdown {
     Type observed = observer.getObservedType();
     if (observed.getTypeName().equals(STARTUP)) {
       startup = observed;
-    } else if (observed.getTypeName().equals(SHUTDOWN)) {
-      event.configureObserverMethod().notifyWith(context -> {
-        stop.run();
-        observer.notify(context);
-      });
+    } else if (observed.getTypeName().equals(SHUTDOWN) && !observer.isAsync()) {
+      event.setObserverMethod(new ForwardingObserver<T>(
+          observer.getBeanClass(),
+          observed,
+          observer.getObservedQualifiers(),
+          observer.getPriority(),
+          context -> {
+            stop.run();
+            observer.notify(context);
+          }));
     }
   }
 
-  boolean isStartupObserved() {
-    return startup != null;
-  }
-
-  /** Adds an observer that starts the children after all other {@code Startup} observers. */
-  void publish(AfterBeanDiscovery event, Runnable start) {
-    if (startup != null) {
-      event
-          .addObserverMethod()
-          .beanClass(SupervisedExtension.class)
-          .observedType(startup)
-          .priority(LAST)
-          .notifyWith(any -> start.run());
-    }
+  /** The type of the event {@code Startup}; empty if nothing observes it. */
+  Optional<Type> startup() {
+    return Optional.ofNullable(startup);
   }
 }

@@ -47,6 +47,13 @@ public interface ExtensionLog extends BasicLogger {
           + " check that the archive is a bean archive (META-INF/beans.xml)")
   void noBeans();
 
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 127,
+      value = "The node joins its cluster at its first use, or when the server has started all"
+          + " modules with supervised beans, among them that of %s")
+  void awaitingModule(String type);
+
   @LogMessage(level = Logger.Level.ERROR)
   @Message(id = 105, value = "An asynchronous observer of a cluster event failed")
   void asyncObserverFailed(@Cause Throwable cause);

@@ -1,0 +1,126 @@
+package io.supervised.cdi;
+
+import io.supervised.cdi.log.ExtensionLog;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import java.lang.reflect.Type;
+import java.security.ProtectionDomain;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Starts the node when the modules with supervised beans have started. Weld announces the start of this library before that of a web
+ * module, whose JNDI names and session beans may not exist until then. CDI notifies an observer when the module of its bean class starts,
+ * so each archive that shares a class loader with a supervised bean gets observers.
+ *
+ * <p>No thread waits for a module: after the first one, any use of the supervisor starts the node. Thread-safe, because WildFly starts
+ * modules in parallel.
+ */
+final class ModuleStarts {
+
+  /** Half of the maximum, since containers may compare priorities by subtraction. */
+  private static final int LAST = Integer.MAX_VALUE / 2;
+
+  private final SupervisedRuntime runtime;
+
+  /** One bean class of each archive; on Payara, each class has a domain of its own. */
+  private final Map<ProtectionDomain, Class<?>> archives = new ConcurrentHashMap<>();
+
+  private final Set<Class<?>> awaited = new HashSet<>();
+  private boolean expected;
+  private boolean prepared;
+
+  ModuleStarts(SupervisedRuntime runtime) {
+    this.runtime = runtime;
+  }
+
+  void see(Class<?> bean) {
+    archives.putIfAbsent(bean.getProtectionDomain(), bean);
+  }
+
+  /**
+   * Adds the observers.
+   *
+   * @param startup the type of the event {@code Startup}, if the application observes it; a module has then started after those observers
+   */
+  synchronized void publish(
+      AfterBeanDiscovery event, Collection<Class<?>> supervised, Optional<Type> startup) {
+    Set<ClassLoader> loaders =
+        supervised.stream().map(Class::getClassLoader).collect(Collectors.toSet());
+    archives.values().stream()
+        .filter(bean -> loaders.contains(bean.getClassLoader()))
+        .forEach(awaited::add);
+    archives.clear();
+    if (awaited.isEmpty()) {
+      awaited.add(Lifecycle.class);
+    }
+    for (Class<?> bean : awaited) {
+      event.addObserverMethod(atInitialized(bean, Lifecycle.FIRST, this::initializing));
+      event.addObserverMethod(atInitialized(bean, Lifecycle.AFTER_APPLICATION - 1, () -> {
+        prepare();
+        if (startup.isEmpty()) {
+          started(bean);
+        }
+      }));
+      startup.ifPresent(type -> event.addObserverMethod(
+          new ForwardingObserver<>(bean, type, Set.of(), LAST, fired -> started(bean))));
+    }
+  }
+
+  private static ObserverMethod<Object> atInitialized(Class<?> bean, int priority, Runnable step) {
+    return new ForwardingObserver<>(
+        bean, Object.class, Set.of(Initialized.Literal.APPLICATION), priority, fired -> step.run());
+  }
+
+  /**
+   * Called for each module before the application's observers, because only a web module of an EAR may have {@code java:comp}. A server may
+   * accept requests from now on, and continues to do so if the start fails.
+   */
+  synchronized void initializing() {
+    runtime.initializing();
+    if (!expected) {
+      expected = true;
+      runtime.supervisor().expectStart();
+    }
+  }
+
+  /** Called when the archive of this library has started. */
+  synchronized void initialized() {
+    prepare();
+    awaited.stream()
+        .map(Class::getName)
+        .sorted()
+        .findFirst()
+        .ifPresent(ExtensionLog.LOG::awaitingModule);
+  }
+
+  private synchronized void prepare() {
+    if (prepared) {
+      return;
+    }
+    try {
+      runtime.initialized();
+    } catch (RuntimeException | Error failed) {
+      runtime.supervisor().abandonStart(failed);
+      throw failed;
+    }
+    prepared = true;
+    runtime.startWhenNeeded();
+  }
+
+  private void started(Class<?> bean) {
+    if (wasLast(bean)) {
+      runtime.start();
+    }
+  }
+
+  private synchronized boolean wasLast(Class<?> bean) {
+    return awaited.remove(bean) && awaited.isEmpty();
+  }
+}
