@@ -27,10 +27,14 @@ public final class Eventually {
 
   /** With a limit that is so many times as long. */
   public static void holds(int factor, ThrowingRunnable assertion) {
+    // polling must not slow down what takes long
+    holds(factor, Duration.ofMillis(20L * factor * factor), assertion);
+  }
+
+  private static void holds(int factor, Duration interval, ThrowingRunnable assertion) {
     Awaitility.await()
         .atMost(Duration.ofMillis((long) (LIMIT.toMillis() * factor * multiplier())))
-        .pollInterval(
-            Duration.ofMillis(20L * factor * factor)) // polling must not slow down what takes long
+        .pollInterval(interval)
         .ignoreExceptionsInstanceOf(IllegalStateException.class)
         .untilAsserted(assertion);
   }
@@ -43,7 +47,7 @@ public final class Eventually {
   /** These nodes are the members, each child of {@link Numbered} runs on exactly one of them, none on too many, and none is about to move. */
   public static void settled(TckNode... members) {
     List<String> names = Arrays.stream(members).map(TckNode::name).sorted().toList();
-    holds(() -> {
+    holds(1, Duration.ofMillis(200), () -> {
       List<String> running = new ArrayList<>();
       for (TckNode member : members) {
         assertThat(member.nodes()).containsExactlyInAnyOrderElementsOf(names);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.tck.application.Answers;
 import io.supervised.tck.library.Stowaway;
+import io.supervised.tck.lifetime.ModuleProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +101,7 @@ public final class Archives {
     try (JarFileWriter out = new JarFileWriter(war)) {
       add("WEB-INF/beans.xml", beans, out);
       ClassFiles.besides(Answers.class).addTo(out, "WEB-INF/classes/", this::isForWeb);
+      ClassFiles.besides(ModuleProbe.class).addTo(out, "WEB-INF/classes/", file -> true);
       add("WEB-INF/classes/META-INF/persistence.xml", database ? PERSISTENCE_XML : "", out);
       out.add("WEB-INF/classes/META-INF/microprofile-config.properties", settings(name));
       addAll(inside, "WEB-INF/lib/", out);

@@ -22,15 +22,19 @@ final class Caller implements AutoCloseable {
 
   private static final int MOST_FAILURES = 100;
 
-  /** Without it, the callers take the CPU from the server that is starting. */
+  /** Without it, the callers take the CPU from the node that is joining or leaving. */
   private static final Duration THINK_TIME =
       Duration.ofMillis((long) (5 * Eventually.multiplier()));
+
+  /** While the other server boots, and has no node yet. */
+  private static final Duration IDLE_TIME = Duration.ofMillis(500);
 
   private final ServerNode node;
   private final List<Question> questions;
   private final List<String> failures = new CopyOnWriteArrayList<>();
   private final AtomicLong calls = new AtomicLong();
   private final Thread thread = new Thread(this::run, "caller");
+  private volatile boolean idle;
   private volatile boolean ended;
 
   Caller(ServerNode node, List<Question> questions) {
@@ -55,7 +59,13 @@ final class Caller implements AutoCloseable {
       failures.add(String.valueOf(failed.getMessage()));
     }
     calls.incrementAndGet();
-    LockSupport.parkNanos(THINK_TIME.toNanos());
+    LockSupport.parkNanos((idle ? IDLE_TIME : THINK_TIME).toNanos());
+  }
+
+  /** An idle caller calls rarely. */
+  void idle(boolean value) {
+    idle = value;
+    LockSupport.unpark(thread);
   }
 
   /** Returns when each question has been asked once more, or one has failed. */

@@ -40,6 +40,10 @@ final class Callers implements AutoCloseable {
     callers.forEach(Caller::awaitCalls);
   }
 
+  void idle(boolean value) {
+    callers.forEach(caller -> caller.idle(value));
+  }
+
   long calls() {
     return callers.stream().mapToLong(Caller::calls).sum();
   }

@@ -7,6 +7,9 @@ public enum Check {
   SHOP_START(ORDER_SERVICE, "recipe"),
   SHOP_REST(ORDER_SERVICE, "JAX-RS, validation, exceptions"),
   SHOP_JPA(ORDER_SERVICE, "JPA"),
+  SHOP_QUERIES(ORDER_SERVICE, "queries"),
+  SHOP_WAITS(ORDER_SERVICE, "waits"),
+  SHOP_STREAM(ORDER_SERVICE, "event stream"),
   SHOP_ROLLBACK(ORDER_SERVICE, "rollbacks"),
   SHOP_HTTP_USER(ORDER_SERVICE, "user: HTTP"),
   SHOP_SOCKET_USER(ORDER_SERVICE, "user: WebSocket"),
@@ -18,6 +21,8 @@ public enum Check {
   SHOP_STOP_ALL(ORDER_SERVICE, "stop all"),
   SHOP_KILL(ORDER_SERVICE, "kill -9"),
   SHOP_BALANCE(ORDER_SERVICE, "final balance"),
+  SHOP_DURABLE_EVENTS(ORDER_SERVICE, "durable events"),
+  SHOP_LIFETIME(ORDER_SERVICE, "order of start and stop"),
 
   CLUSTER("cluster, events"),
   DISCOVERY("beans of WAR and library"),
@@ -38,6 +43,7 @@ public enum Check {
   EAR("EAR"),
   REDEPLOY("redeploys"),
   TERMINATE("SIGTERM"),
+  LIFETIME("order of start and stop"),
   KILL("kill -9"),
   SERVER_WIDE("one jar for the server");
 

@@ -1,10 +1,12 @@
 package io.supervised.tck.server;
 
+import io.supervised.tck.lifetime.Logbook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a node is to be.
@@ -28,10 +30,17 @@ public record NodePlan(
 
   /** The system properties as options of a command line. */
   public List<String> options() {
-    return properties.entrySet().stream()
+    return Stream.concat(
+            properties.entrySet().stream(),
+            Stream.of(Map.entry(Logbook.FILE, logbook().toString())))
         .map(property -> "-D" + property.getKey() + "=" + property.getValue())
         .sorted()
         .toList();
+  }
+
+  /** The file in which the probes record their start and stop. */
+  Path logbook() {
+    return folder.resolveSibling(name + ".logbook");
   }
 
   /** The application to deploy. */

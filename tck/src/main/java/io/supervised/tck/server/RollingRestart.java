@@ -9,10 +9,12 @@ import java.io.IOException;
 final class RollingRestart {
 
   private final Server server;
+  private final int transportPort;
   private final ServerNode a;
   private final ServerNode b;
 
-  RollingRestart(Server server, ServerNode a, ServerNode b) {
+  RollingRestart(Server server, int transportPort, ServerNode a, ServerNode b) {
+    this.transportPort = transportPort;
     this.server = server;
     this.a = a;
     this.b = b;
@@ -28,29 +30,25 @@ final class RollingRestart {
   }
 
   private long callsWhileRestarts(ServerNode restarting, ServerNode other) throws IOException {
-    long calls;
     try (Callers callers = new Callers(other, server)) {
       callers.awaitCalls();
       restarting.stop();
       Eventually.settled(other);
       callers.awaitCalls();
-      if (server.startsWithSessionBeans()) {
-        startAgain(restarting);
-        callers.awaitCalls();
-      }
+      long listening = Ports.open(transportPort);
+      callers.idle(true);
+      restarting.startAgain();
+      Starting.holds(() -> {
+        restarting.requireAlive();
+        assertThat(Ports.open(transportPort)).as("nodes that listen").isGreaterThan(listening);
+      });
+      callers.idle(false);
+      Starting.up(restarting);
+      Eventually.settled(a, b);
+      callers.awaitCalls();
       assertThat(callers.failures()).isEmpty();
       assertThat(other.answer("givenUp")).isEmpty();
-      calls = callers.calls();
+      return callers.calls();
     }
-    if (!server.startsWithSessionBeans()) {
-      startAgain(restarting);
-    }
-    return calls;
-  }
-
-  private void startAgain(ServerNode node) throws IOException {
-    node.startAgain();
-    Starting.up(node);
-    Eventually.settled(a, b);
   }
 }

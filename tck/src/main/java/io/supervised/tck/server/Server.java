@@ -32,11 +32,6 @@ public interface Server {
     return false;
   }
 
-  /** Whether session beans can be called as soon as the application has started; if not, children that need them fail until then. */
-  default boolean startsWithSessionBeans() {
-    return true;
-  }
-
   /** The JNDI name of an executor that it has for all applications. */
   default Optional<String> executor() {
     return Optional.empty();

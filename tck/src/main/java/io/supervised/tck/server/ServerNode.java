@@ -32,7 +32,9 @@ final class ServerNode implements TckNode {
     this.launch = launch;
     this.log = log;
     this.questions = new Questions(launch.port());
-    this.process = ServerProcess.start(launch, log);
+    this.process = plan.name().equals("b")
+        ? ServerProcess.startUnverified(launch, log)
+        : ServerProcess.start(launch, log);
   }
 
   @Override
@@ -56,6 +58,11 @@ final class ServerNode implements TckNode {
   /** All that it has said up to now. */
   String said() throws IOException {
     return Files.readString(log);
+  }
+
+  /** What the probes of all its applications have recorded, across restarts. */
+  List<String> logbook() throws IOException {
+    return Files.exists(plan.logbook()) ? Files.readAllLines(plan.logbook()) : List.of();
   }
 
   Jvm jvm() {
@@ -162,7 +169,7 @@ final class ServerNode implements TckNode {
   /** Starts it once more, after it has ended. */
   void startAgain() throws IOException {
     process.end();
-    process = ServerProcess.restart(launch, log);
+    process = ServerProcess.startUnverified(launch, log);
   }
 
   /** Puts an application where the server looks for them. */

@@ -21,7 +21,7 @@ final class ServerProcess {
   private static final String JVM =
       "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m";
 
-  /** A restart loads the classes that the first start has verified. */
+  /** A second node and a restart load the classes that the first start of the first node verifies. */
   private static final String UNVERIFIED =
       " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
@@ -35,7 +35,7 @@ final class ServerProcess {
     return start(launch, log, JVM);
   }
 
-  static ServerProcess restart(Launch launch, Path log) throws IOException {
+  static ServerProcess startUnverified(Launch launch, Path log) throws IOException {
     return start(launch, log, JVM + UNVERIFIED);
   }
 

@@ -10,9 +10,11 @@ enum Subject {
 
       * The **user** columns check the name and the roles that reach a local and a remote child, for an anonymous caller, a customer and a manager.
       * **Redeploy, stop and kill** happen while clients place and pay orders, and book rows with `@TransactionalState`. Afterwards, the test checks every change that was acknowledged. Clients repeat a request after a 503 or 504.
-      * The **final balance** requires that reminders have cancelled all unpaid orders, and that the stock and the table of sales agree with the paid ones."""),
+      * The **final balance** requires that reminders have cancelled all unpaid orders, and that the stock and the table of sales agree with the paid ones.
+      * After all that, the **durable events** must have entered each change of each paid order in its history exactly once.
+      * The **order of start and stop** requires that a child can use JNDI, a session bean and JPA in `@PostConstruct` and `@PreDestroy`, whenever its node joins or leaves."""),
   INTEGRATION("Integration with the container", """
-      `ServerTest` deploys a test application on two nodes of each runtime, without a store.""");
+      `ServerTest` deploys a test application on two nodes of each runtime, without a store. Its **order of start and stop** uses JNDI and a session bean, and includes the second application and the EAR.""");
 
   private final String heading;
   private final String introduction;

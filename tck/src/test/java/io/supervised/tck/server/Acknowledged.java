@@ -41,6 +41,10 @@ final class Acknowledged {
     bookings.incrementAndGet();
   }
 
+  Set<String> paidOrders() {
+    return Set.copyOf(receipts.keySet());
+  }
+
   int payments() {
     return receipts.size();
   }

@@ -7,7 +7,9 @@ import io.supervised.tck.server.ShopClient.Reply;
 import io.supervised.tck.server.ShopClient.Request;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -120,12 +122,6 @@ class OrderServiceTest {
       assertReply(node.get("orders/invalid"), 404, "no order");
       assertReply(node.send(Request.pay("large", "payment")), 409, "OUT_OF_STOCK");
       assertReply(node.as(MANAGER).get("orders/large"), 403, "another customer");
-      Eventually.holds(
-          () -> assertReply(node.firstEvent("orders/large/events"), 200, "OUT_OF_STOCK"));
-      Eventually.holds(
-          () -> assertThat(node.firstEvent("orders/invalid/events").status()).isEqualTo(404));
-      Eventually.holds(
-          () -> assertReply(node.as(MANAGER).firstEvent("orders/large/events"), 403, ""));
     }
     for (String checkout : List.of("checkout/a/", "checkout/b/")) {
       Eventually.holds(() -> assertThat(a.get(checkout + "swept").ok()).isEqualTo("true"));
@@ -178,6 +174,58 @@ class OrderServiceTest {
 
   @Test
   @Order(4)
+  @Shows(Check.SHOP_QUERIES)
+  void a_query_finds_the_orders_of_its_caller() {
+    for (ShopClient node : List.of(a.as(CUSTOMER), b.as(CUSTOMER))) {
+      assertThat(node.get("orders/own/search").members("id")).containsExactly("first", "large");
+      assertThat(node.get("orders/own/search?status=PAID").members("id")).containsExactly("first");
+      assertThat(node.as(MANAGER).get("orders/own/search").members("id")).isEmpty();
+      assertReply(node.get("orders/own/search?from=1"), 400, "'from'");
+    }
+  }
+
+  @Test
+  @Order(5)
+  @Shows(Check.SHOP_WAITS)
+  void a_request_waits_for_the_answer_of_the_stock() {
+    for (ShopClient node : List.of(a.as(CUSTOMER), b.as(CUSTOMER))) {
+      String order = "awaited-" + node.port();
+      node.send(Request.place(order, "tea", 11)).ok();
+      String reservation = "orders/" + order + "/reservation";
+      assertThat(node.get(reservation).member("status")).isEqualTo("OUT_OF_STOCK");
+      assertReply(node.as(MANAGER).get(reservation), 403, "another customer");
+      assertReply(node.get("orders/invalid/reservation"), 404, "no order");
+    }
+  }
+
+  @Test
+  @Order(6)
+  @Shows(Check.SHOP_STREAM)
+  void both_nodes_stream_the_changes_of_an_order() {
+    for (ShopClient node : List.of(a.as(CUSTOMER), b.as(CUSTOMER))) {
+      Eventually.holds(
+          () -> assertReply(node.firstEvent("orders/large/events"), 200, "OUT_OF_STOCK"));
+      Eventually.holds(
+          () -> assertThat(node.firstEvent("orders/invalid/events").status()).isEqualTo(404));
+      Eventually.holds(
+          () -> assertReply(node.as(MANAGER).firstEvent("orders/large/events"), 403, ""));
+    }
+    ShopClient customer = a.as(CUSTOMER);
+    customer.send(Request.place("streamed", "tea", 1)).ok();
+    try (ShopClient.Events here = customer.events("orders/streamed/events");
+        ShopClient.Events there = b.as(CUSTOMER).events("orders/streamed/events")) {
+      Eventually.holds(() -> assertThat(List.of(here.last(), there.last()))
+          .allMatch(event -> event.matches(".*(AWAITING_PAYMENT|CANCELLED).*")));
+      // on a busy machine, the payment timeout may come first
+      String outcome =
+          customer.send(Request.pay("streamed", "payment")).status() == 200 ? "PAID" : "CANCELLED";
+      Eventually.holds(() -> assertThat(List.of(here.last(), there.last()))
+          .allMatch(event -> event.contains(outcome), outcome));
+    }
+  }
+
+  @Test
+  @Order(7)
   @Shows(Check.SHOP_ROLLBACK)
   void the_state_follows_its_own_transaction_and_not_that_of_the_caller() {
     assertThat(a.get("probe/transaction/rollback").ok()).isEqualTo("0 1");
@@ -192,7 +240,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(5)
+  @Order(8)
   @Shows(Check.SHOP_HTTP_USER)
   void a_request_calls_as_its_user() {
     assertRights("rights/http");
@@ -212,7 +260,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(6)
+  @Order(9)
   @Shows(Check.SHOP_SOCKET_USER)
   void a_web_socket_calls_as_the_user_of_its_handshake() throws Exception {
     for (Map.Entry<String, String> user : RIGHTS) {
@@ -222,14 +270,14 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(7)
+  @Order(10)
   @Shows(Check.SHOP_EJB_USER)
   void a_session_bean_calls_as_its_caller() {
     assertRights("rights/ejb");
   }
 
   @Test
-  @Order(8)
+  @Order(11)
   @Shows(Check.SHOP_REMINDER_USER)
   void a_reminder_is_anonymous_outside_a_block_that_names_a_user() {
     RIGHTS.forEach(user -> assertThat(seenByHandler("reminder", user.getKey()))
@@ -237,7 +285,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(9)
+  @Order(12)
   @Shows(Check.SHOP_MESSAGE_USER)
   void a_reliable_message_calls_as_the_user_who_sent_it() {
     RIGHTS.forEach(
@@ -252,7 +300,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(10)
+  @Order(13)
   @Shows(Check.SHOP_REDEPLOY)
   void a_redeployment_loses_nothing() throws Exception {
     underLoad(
@@ -271,7 +319,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(11)
+  @Order(14)
   @Shows(Check.SHOP_STOP_ONE)
   void stopping_one_server_loses_nothing() throws Exception {
     underLoad(
@@ -285,7 +333,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(12)
+  @Order(15)
   @Shows(Check.SHOP_STOP_ALL)
   void stopping_all_servers_loses_nothing() throws Exception {
     underLoad(
@@ -305,7 +353,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(13)
+  @Order(16)
   @Shows(Check.SHOP_KILL)
   void killing_a_server_loses_nothing_that_was_acknowledged() throws Exception {
     for (int kill = 0; kill < KILLS; kill++) {
@@ -317,7 +365,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(14)
+  @Order(17)
   @Shows(Check.SHOP_BALANCE)
   void reminders_and_messages_settle_every_order_once() {
     List<String> orders = Pattern.compile("[\\da-f-]{36}")
@@ -342,6 +390,30 @@ class OrderServiceTest {
     });
     results.detail(
         Check.SHOP_BALANCE, "%d orders, of which %d were paid".formatted(orders.size(), paid));
+  }
+
+  @Test
+  @Order(18)
+  @Shows(Check.SHOP_DURABLE_EVENTS)
+  void the_history_has_each_change_of_a_paid_order_once() {
+    Deque<String> unchecked = new ArrayDeque<>(acknowledged.paidOrders());
+    unchecked.add("first");
+    Starting.holds(() -> {
+      for (; !unchecked.isEmpty(); unchecked.remove()) {
+        String history = "orders/" + unchecked.element() + "/history";
+        assertThat(a.as(CUSTOMER).get(history).members("status"))
+            .as(history)
+            .containsExactlyInAnyOrder("RESERVING", "AWAITING_PAYMENT", "PAID");
+      }
+    });
+  }
+
+  @Test
+  @Order(19)
+  @Shows(Check.SHOP_LIFETIME)
+  void children_run_only_while_their_module_and_its_database_do() throws IOException {
+    Lifetimes.assertNoFailure(nodes);
+    nodes.forEach(node -> Lifetimes.assertRejoined(node, "module", "database"));
   }
 
   private String status(String order) {

@@ -73,11 +73,20 @@ class ServerTest {
   void two_nodes_form_a_cluster() {
     a = cluster.begin("a");
     b = cluster.begin("b");
-    Starting.up(a, b);
+    awaitFirstStart(a, b);
     Eventually.settled(a, b);
     Eventually.holds(() -> assertThat(a.heard()).contains("up a", "up b"));
     Eventually.holds(() -> assertThat(b.heard()).contains("up a", "up b"));
     results.clusterFormed();
+  }
+
+  private void awaitFirstStart(ServerNode... nodes) {
+    if (!server.limits().containsKey(Check.LIFETIME)) {
+      for (ServerNode node : nodes) {
+        Lifetimes.awaitStart(node, 0);
+      }
+    }
+    Starting.up(nodes);
   }
 
   @Test
@@ -266,11 +275,14 @@ class ServerTest {
     assertIsAClusterOfItsOwn("packed", cluster.archives().ear("packed"));
   }
 
-  private void assertIsAClusterOfItsOwn(String application, Path archive) {
+  private void assertIsAClusterOfItsOwn(String application, Path archive) throws IOException {
     long ports = Ports.open(cluster.transportPort());
-    for (ServerNode node : List.of(a, b)) {
-      node.deploy(archive);
-    }
+    long startsOfA = Lifetimes.starts(a);
+    long startsOfB = Lifetimes.starts(b);
+    a.deploy(archive);
+    b.deploy(archive);
+    Lifetimes.awaitStart(a, startsOfA);
+    Lifetimes.awaitStart(b, startsOfB);
     for (ServerNode node : List.of(a, b)) {
       Starting.holds(() -> assertThat(node.questions().ask(application, "nodes").lines())
           .containsExactlyInAnyOrder("a", "b"));
@@ -326,12 +338,20 @@ class ServerTest {
       "servers: servers that are asked to end, one after the other, leave in order: no call fails"
           + " and no child is given up, also of those that need session beans and a database")
   void no_call_fails_while_servers_restart_in_turn() throws IOException {
-    long calls = new RollingRestart(server, a, b).calls(RESTARTS);
+    long calls = new RollingRestart(server, cluster.transportPort(), a, b).calls(RESTARTS);
     results.detail(Check.TERMINATE, RESTARTS + " restarts, " + calls + " calls");
   }
 
   @Test
   @Order(20)
+  @Shows(Check.LIFETIME)
+  void children_run_only_while_their_module_does() throws IOException {
+    Lifetimes.assertNoFailure(List.of(a, b));
+    Lifetimes.assertRejoined(a, "module");
+  }
+
+  @Test
+  @Order(21)
   @Shows(Check.KILL)
   @Proves("servers: children of a server that is killed run elsewhere and answer")
   void children_of_a_killed_server_run_elsewhere() {
@@ -344,7 +364,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(21)
+  @Order(22)
   @Shows(Check.SERVER_WIDE)
   @Proves("servers: the all-in-one jar can be put where all applications of a server see it")
   void one_jar_serves_all_applications() throws IOException {
@@ -353,7 +373,7 @@ class ServerTest {
         ServerCluster.serverWide(server, Path.of(System.getProperty("supervised.tck.all-in-one")));
     ServerNode one = cluster.begin("a");
     ServerNode other = cluster.begin("b");
-    Starting.up(one, other);
+    awaitFirstStart(one, other);
     Eventually.settled(one, other);
     other.kill();
     Eventually.settled(one);

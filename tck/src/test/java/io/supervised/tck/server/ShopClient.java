@@ -12,13 +12,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -53,8 +56,16 @@ record ShopClient(int port, String user) {
 
     /** A member of a JSON body, or the empty text. */
     String member(String name) {
-      Matcher member = Pattern.compile('"' + name + "\":\"?([\\w-]+)").matcher(ok());
-      return member.find() ? member.group(1) : "";
+      return members(name).stream().findFirst().orElse("");
+    }
+
+    /** All members of that name in a JSON body, at any depth. */
+    List<String> members(String name) {
+      return Pattern.compile('"' + name + "\":\"?([\\w-]+)")
+          .matcher(ok())
+          .results()
+          .map(member -> member.group(1))
+          .toList();
     }
 
     @Override
@@ -127,6 +138,55 @@ record ShopClient(int port, String user) {
               .filter(line -> line.startsWith("data:") || line.contains("heartbeat"))
               .findFirst()
               .orElse(""));
+    }
+  }
+
+  /** Opens an event stream, and reads it until it is closed. */
+  Events events(String path) {
+    Events events = new Events();
+    HttpResponse<Flow.Publisher<List<ByteBuffer>>> response =
+        exchange(Request.get(path), BodyHandlers.ofPublisher());
+    assertThat(response.statusCode()).as(path).isEqualTo(200);
+    response.body().subscribe(BodySubscribers.fromLineSubscriber(events));
+    return events;
+  }
+
+  /** The receiving end of an event stream. */
+  static final class Events implements Flow.Subscriber<String>, AutoCloseable {
+    private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private volatile String last = "";
+
+    /** The line with the data of the latest event; empty before the first. */
+    String last() {
+      return last;
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription lines) {
+      subscription.complete(lines);
+      lines.request(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void onNext(String line) {
+      if (line.startsWith("data:")) {
+        last = line;
+      }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      last = "failed: " + failure;
+    }
+
+    @Override
+    public void onComplete() {
+      last = "ended";
+    }
+
+    @Override
+    public void close() {
+      var unused = subscription.thenAccept(Flow.Subscription::cancel);
     }
   }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.tck.application.web.bank.Purse;
+import io.supervised.tck.lifetime.ModuleProbe;
 import io.supervised.tck.shop.Checkout;
 import io.supervised.tck.shop.stopping.Tally;
 import java.io.File;
@@ -44,6 +45,7 @@ final class ShopWar {
       addFiles(SOURCES.resolve("resources"), CLASSES, out);
       addFiles(SOURCES.resolve("webapp"), "", out);
       ClassFiles.besides(Checkout.class).addTo(out, CLASSES, file -> true);
+      ClassFiles.besides(ModuleProbe.class).addTo(out, CLASSES, file -> true);
       ClassFiles.besides(Purse.class)
           .addTo(out, CLASSES, file -> file.matches(".*/(Account|Payments|Purse)\\.class"));
       addLibraries(out);

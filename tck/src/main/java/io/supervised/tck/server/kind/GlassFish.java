@@ -172,9 +172,8 @@ final class GlassFish implements ApplicationServer {
     String options = plan.options().stream()
         .map(option -> "<jvm-options>" + option + "</jvm-options>")
         .collect(Collectors.joining("\n"));
-    String text = Files.readString(domain)
-        .replace("-Xmx512m", "-Xmx448m")
-        .replace("</java-config>", options + "</java-config>");
+    String text = Files.readString(domain).replace("</java-config>", options + "</java-config>");
+
     Files.writeString(domain, text);
   }
 

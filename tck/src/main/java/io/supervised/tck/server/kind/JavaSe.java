@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A CDI container in a JVM of its own; what it is made of is in a {@code pom} beside this class. */
 final class JavaSe implements Server {
@@ -31,6 +32,7 @@ final class JavaSe implements Server {
   private final String main;
   private final int oldestJava;
   private final boolean hasConfig;
+  private @Nullable List<String> resolved;
 
   JavaSe(String id, String title, String main, int oldestJava) {
     this(id, title, main, oldestJava, true);
@@ -83,7 +85,8 @@ final class JavaSe implements Server {
             Check.NAMING,
             Check.EXECUTOR,
             Check.HEALTH,
-            Check.TELEMETRY)
+            Check.TELEMETRY,
+            Check.LIFETIME)
         .forEach(check -> limits.put(check, "not part of this runtime"));
     Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.REDEPLOY, Check.SERVER_WIDE)
         .forEach(check -> limits.put(check, "one application per process"));
@@ -98,7 +101,14 @@ final class JavaSe implements Server {
     classPath();
   }
 
-  private List<String> classPath() {
+  private synchronized List<String> classPath() {
+    if (resolved == null) {
+      resolved = resolve();
+    }
+    return resolved;
+  }
+
+  private List<String> resolve() {
     Path pom = ServerFiles.made(ServerFiles.work().resolve(id)).resolve("pom.xml");
     try (InputStream source = JavaSe.class.getResourceAsStream(id + ".xml")) {
       Files.copy(requireNonNull(source, id), pom, StandardCopyOption.REPLACE_EXISTING);

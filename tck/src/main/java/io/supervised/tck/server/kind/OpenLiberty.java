@@ -96,7 +96,7 @@ final class OpenLiberty implements ApplicationServer {
   }
 
   private static Launch launch(NodePlan plan, Path applications) throws IOException {
-    List<String> options = new ArrayList<>(List.of("-Xmx384m"));
+    List<String> options = new ArrayList<>(List.of("-Xmx640m"));
     options.addAll(plan.options());
     Files.write(serverFolder(plan).resolve("jvm.options"), options);
     return new Launch(

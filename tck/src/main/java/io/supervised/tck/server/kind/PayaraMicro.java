@@ -21,6 +21,9 @@ final class PayaraMicro implements ApplicationServer {
   private static final String ADDED =
       "applications are given at its start alone, and this check adds one later";
 
+  /** Above the first port of a server. */
+  private static final int HAZELCAST = 50;
+
   private final String id;
   private final String version;
   private final int oldestJava;
@@ -72,12 +75,6 @@ final class PayaraMicro implements ApplicationServer {
         "it has no folder for libraries of all applications");
   }
 
-  /** Its EJB container refuses calls until the whole server has started. */
-  @Override
-  public boolean startsWithSessionBeans() {
-    return false;
-  }
-
   @Override
   public Optional<String> executor() {
     return Optional.of("java:comp/DefaultManagedExecutorService");
@@ -123,7 +120,7 @@ final class PayaraMicro implements ApplicationServer {
   }
 
   private Launch launch(NodePlan plan, Path war, List<String> options) throws IOException {
-    List<String> command = new ArrayList<>(List.of(plan.javaCommand(), "-Xmx384m"));
+    List<String> command = new ArrayList<>(List.of(plan.javaCommand(), "-Xmx640m"));
     command.addAll(plan.options());
     // in a folder that stays it would deploy the application of its last run, and then the one it
     // is given
@@ -139,7 +136,16 @@ final class PayaraMicro implements ApplicationServer {
         "--port",
         Integer.toString(plan.port())));
     command.addAll(options);
-    if (!hazelcast) {
+    if (hazelcast) { // its default discovery is multicast
+      int port = plan.port() + HAZELCAST;
+      command.addAll(List.of(
+          "--interfaces",
+          "127.0.0.1",
+          "--startport",
+          Integer.toString(port),
+          "--clustermode",
+          "tcpip:127.0.0.1:" + port));
+    } else {
       command.add("--nohazelcast");
     }
     return new Launch(command, Map.of(), plan.port(), Optional.empty());

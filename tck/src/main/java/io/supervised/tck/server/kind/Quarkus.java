@@ -37,7 +37,7 @@ final class Quarkus implements Server {
   @Override
   public Map<Check, String> limits() {
     Map<Check, String> limits = new EnumMap<>(Check.class);
-    Stream.of(Check.EJB, Check.NAMING, Check.EXECUTOR)
+    Stream.of(Check.EJB, Check.NAMING, Check.EXECUTOR, Check.LIFETIME)
         .forEach(check -> limits.put(check, "not part of this runtime"));
     Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.REDEPLOY, Check.SERVER_WIDE)
         .forEach(check -> limits.put(check, "one application per process"));

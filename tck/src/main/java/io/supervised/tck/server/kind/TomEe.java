@@ -109,7 +109,7 @@ final class TomEe implements ApplicationServer {
         Map.of(
             "JAVA_HOME", plan.java().toString(),
             "CATALINA_BASE", base.toString(),
-            "CATALINA_OPTS", "-Xmx384m " + String.join(" ", plan.options())),
+            "CATALINA_OPTS", "-Xmx640m " + String.join(" ", plan.options())),
         plan.port(),
         Optional.of(applications));
   }

@@ -162,7 +162,7 @@ final class WildFly implements ApplicationServer {
     command.addAll(plan.options());
     // replaces the server's own options, so theirs are repeated
     String options =
-        "-Xmx384m -Djboss.modules.system.pkgs=org.jboss.byteman -Djava.awt.headless=true";
+        "-Xmx640m -Djboss.modules.system.pkgs=org.jboss.byteman -Djava.awt.headless=true";
     return new Launch(
         command,
         Map.of("JAVA_HOME", plan.java().toString(), "JAVA_OPTS", options),
