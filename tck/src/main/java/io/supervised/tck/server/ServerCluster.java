@@ -1,5 +1,6 @@
 package io.supervised.tck.server;
 
+import io.supervised.tck.Eventually;
 import io.supervised.tck.TckCluster;
 import io.supervised.tck.faults.Folders;
 import io.supervised.tck.server.kind.Servers;
@@ -120,6 +121,8 @@ public final class ServerCluster implements TckCluster {
         Integer.toString(ports.transport()),
         "supervised.call.deadline",
         "PT1M", // the machine may be busy with other things
+        "supervised.node.start-timeout",
+        (long) (30 * Eventually.multiplier()) + "s",
         "supervised.bean.configured.instances",
         "2"));
     if (!kind.limits().containsKey(Check.TELEMETRY)) {
