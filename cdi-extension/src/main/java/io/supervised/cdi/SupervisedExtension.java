@@ -11,6 +11,7 @@ import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionalBeans;
+import io.supervised.cdi.transaction.UnitInterceptor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
@@ -48,6 +49,8 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
     event.addAnnotatedType(
         container.createAnnotatedType(TransactionInterceptor.class),
         TransactionInterceptor.class.getName());
+    event.addAnnotatedType(
+        container.createAnnotatedType(UnitInterceptor.class), UnitInterceptor.class.getName());
   }
 
   public <T> void find(

@@ -11,6 +11,7 @@ import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.base.version.BuildVersion;
+import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallRules;
 import io.supervised.engine.call.ChildReferences;
@@ -19,6 +20,7 @@ import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.unit.BeanUnit;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.LateDataException;
 import io.supervised.engine.cluster.tls.ReloadingContext;
@@ -38,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -312,6 +315,20 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       throw LedgerLog.LOG.eventOutsideChild(event.getClass().getName());
     }
     child.fireDurably(event, tags);
+  }
+
+  /** Runs a {@link UnitOfWork} method of an ordinary bean as a new unit, and returns or throws what its body does. */
+  public @Nullable Object runUnit(Class<?> bean, Method method, Callable<@Nullable Object> body)
+      throws Exception {
+    BlockingGuard.check(method.getName());
+    return new BeanUnit(
+            slot.nodeFor("The unit of work " + method.getName() + "()", Optional.empty())
+                .parts()
+                .host
+                .units(),
+            bean,
+            method)
+        .run(body);
   }
 
   /** The cluster-wide events of this node; empty if it is not running. */

@@ -21,6 +21,7 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.child.unit.UnitScope;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.command.ChildOperations;
@@ -165,7 +166,7 @@ public class ScopedSupervisor implements Supervisor {
   public boolean terminateChild(String name) {
     BlockingGuard.check("terminateChild");
     String full = scope.full(name);
-    return operations("The termination of child '" + full + "'").terminate(full);
+    return operationsInUnit("The termination of child '" + full + "'").terminate(full);
   }
 
   @Override
@@ -182,7 +183,13 @@ public class ScopedSupervisor implements Supervisor {
     operations("The move of child '" + full + "'").move(full, node);
   }
 
+  /** The operations that change children, which a unit of work could not undo. */
   private ChildOperations operations(String description) {
+    UnitScope.exclude(() -> "t" + description.substring(1));
+    return operationsInUnit(description);
+  }
+
+  private ChildOperations operationsInUnit(String description) {
     return slot.nodeFor(description, deadline)
         .operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline);
   }

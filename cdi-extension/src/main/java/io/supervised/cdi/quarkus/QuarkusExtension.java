@@ -4,11 +4,13 @@ import io.supervised.ChildName;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.SupervisorName;
+import io.supervised.UnitOfWork;
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionTracked;
+import io.supervised.cdi.transaction.UnitInterceptor;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.Durable;
 import io.supervised.spi.DataGrid;
@@ -55,6 +57,8 @@ public class QuarkusExtension implements BuildCompatibleExtension {
             DataGrid.class,
             TransactionTracked.class,
             TransactionInterceptor.class,
+            UnitOfWork.class,
+            UnitInterceptor.class,
             QuarkusNode.class,
             SupervisorProducers.class)
         .forEach(add);

@@ -4,6 +4,7 @@ import io.supervised.Concurrent;
 import io.supervised.Receive;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.Route;
 import java.lang.reflect.Method;
@@ -25,18 +26,25 @@ record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Lon
   /** The method key of a reliable message. The key of its handler would change with the name of the message class. */
   static final long MESSAGE = 0;
 
+  /** The method key of a request about a unit of work, which any child accepts. */
+  static final long UNIT = 1;
+
   /**
    * A method of a bean.
    *
    * @param concurrent whether it may run concurrently with other calls
+   * @param beginsUnit whether it has {@link UnitOfWork}, so that its reply outlasts its turn
    */
-  record Target(Method method, boolean concurrent) {}
+  record Target(Method method, boolean concurrent, boolean beginsUnit) {}
 
   static BeanMethods of(Class<?> bean) {
     Map<Long, Target> methods = new HashMap<>();
     MethodTable.of(bean)
         .all()
-        .forEach((key, method) -> methods.put(key, new Target(method, isConcurrent(bean, method))));
+        .forEach((key, method) -> methods.put(
+            key,
+            new Target(
+                method, isConcurrent(bean, method), CallMode.of(bean, method).unit())));
     return new BeanMethods(
         bean,
         methods,
@@ -59,7 +67,7 @@ record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Lon
   boolean accepts(long type, long method, List<String> context) {
     return method == MESSAGE
         ? types.contains(type) || Route.ToChild.hasMovedType(bean, context)
-        : find(type, method) != null;
+        : method == UNIT || find(type, method) != null;
   }
 
   /** Whether a call may start an absent child of a bean. A reliable message may if any handler could create the child. */

@@ -14,6 +14,7 @@ import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.call.watch.Watches;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.member.NodeId;
@@ -112,6 +113,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         deadlocks,
         watches,
         callbacks);
+    children
+        .host()
+        .ifPresent(host -> host.units()
+            .sendThrough(new UnitTransport(local, outgoing, router, options.deadline())));
   }
 
   /** Receives the event histories of other nodes; must not block. */
@@ -314,7 +319,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             call.child(),
             bean -> incoming
                 .methodsOf(bean)
-                .mayStart(call.plan().type(), call.plan().key(), call.context()));
+                .mayStart(call.plan().type(), call.plan().key(), call.context()),
+            JoinedCall.isIn(call.context()));
   }
 
   private void onBeacon(Session session, CallFrame.Beacon beacon) {

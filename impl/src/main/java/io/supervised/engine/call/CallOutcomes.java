@@ -5,6 +5,8 @@ import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
+import io.supervised.engine.child.unit.UnitConflictException;
+import io.supervised.engine.child.unit.UnitLog;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.member.NodeId;
 import java.time.Duration;
@@ -101,6 +103,9 @@ final class CallOutcomes {
       case NO_REPLICA -> CallLog.LOG.noReplica(node);
       case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
       case GIVEN_UP -> CallLog.LOG.givenUp(child, detail);
+      case CONFLICT ->
+        new UnitConflictException(
+            detail.equals(IncomingCalls.FROM_MAILBOX) ? UnitLog.LOG.held(child) : detail);
       case CYCLE -> CallLog.LOG.cycle(child, detail);
       case WRONG_TYPE -> CallLog.LOG.wrongType(child, detail);
       case UNREADABLE -> CallLog.LOG.unreadable(child, node, detail);

@@ -45,7 +45,12 @@ record CallPlan(
         type, BeanMethods.MESSAGE, "@Receive", null, false, true, true, false, KeyParameters.NONE);
   }
 
-  /** The plan of a read for a watch, which encodes the result after the child's turn and so needs a copy. */
+  static CallPlan ofUnitRequest() {
+    return new CallPlan(
+        0, BeanMethods.UNIT, "@UnitOfWork", null, false, true, false, true, KeyParameters.NONE);
+  }
+
+  /** The plan of a read for a watch or a joined call, whose result is used after the child's turn and so needs a copy. */
   CallPlan copying() {
     return new CallPlan(
         type, key, name, deadline, oneWay, returnsStage, receives, false, keyParameter);

@@ -1,10 +1,10 @@
 package io.supervised.engine.call;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.NoSuchChildException;
-import io.supervised.ReadOnly;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.BeanAnnotations;
-import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.RecordedQuery;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.call.location.ChildLocations;
@@ -12,10 +12,13 @@ import io.supervised.engine.call.monitor.CallTimer;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.call.watch.WatchedMethod;
 import io.supervised.engine.call.watch.Watches;
+import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.CallerThread;
+import io.supervised.engine.child.unit.UnitScope;
 import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.Method;
@@ -45,7 +48,7 @@ public final class CallRouter {
   private static final int DIRECT_RETRIES = 16;
 
   /** The name and value that end the context of a call which must not create its child.  */
-  private static final List<String> EXISTING_ONLY = List.of("\0existing", "");
+  static final List<String> EXISTING_ONLY = List.of("\0existing", "");
 
   /** The names of W3C Trace Context. */
   private static final Set<String> TRACE_HEADERS = Set.of("traceparent", "tracestate");
@@ -148,8 +151,8 @@ public final class CallRouter {
 
   /** The part of a call's context that the propagation has captured. */
   static List<String> propagated(List<String> context) {
-    return CallIdentity.removeFrom(
-        mayCreate(context) ? context : context.subList(0, context.size() - 2));
+    return JoinedCall.removeFrom(CallIdentity.removeFrom(
+        mayCreate(context) ? context : context.subList(0, context.size() - 2)));
   }
 
   /** Whether a call with this context may create its child on demand. */
@@ -271,12 +274,52 @@ public final class CallRouter {
   private @Nullable Object result(
       String child, CallPlan plan, @Nullable Object[] arguments, @Nullable Duration within)
       throws Throwable {
-    Outcome outcome = outcome(child, plan, arguments, within);
+    UnitScope unit = LocalCallContext.isInternal(child) ? null : UnitScope.current();
+    if (unit != null) {
+      return join(unit, child, plan, arguments, within);
+    }
+    Outcome outcome = outcome(child, plan, arguments, within, null);
     try {
       return outcome.get();
     } catch (Throwable thrown) {
       local.chains().markPropagating(thrown);
       throw thrown;
+    }
+  }
+
+  /** Makes a call in a unit of work, which any failure rolls back. */
+  private @Nullable Object join(
+      UnitScope unit,
+      String child,
+      CallPlan plan,
+      @Nullable Object[] arguments,
+      @Nullable Duration within)
+      throws Throwable {
+    try {
+      if (plan.returnsStage()) {
+        excludeFromUnit(child);
+      }
+      JoinedCall joined = unit.join(child);
+      Duration left = Duration.ofMillis(joined.millisLeft());
+      Duration own = within != null ? within : plan.deadline();
+      return unit.count(requireNonNull(outcome(
+              child,
+              plan.copying(),
+              arguments,
+              own != null && own.compareTo(left) < 0 ? own : left,
+              joined)
+          .get()));
+    } catch (Throwable thrown) {
+      Throwable failure = unit.callFailed(thrown);
+      local.chains().markPropagating(failure);
+      throw failure;
+    }
+  }
+
+  private static void excludeFromUnit(String child) {
+    if (!LocalCallContext.isInternal(child)) {
+      UnitScope.exclude(
+          () -> "an asynchronous call, a one-way call or a watch of child '" + child + "'");
     }
   }
 
@@ -294,14 +337,21 @@ public final class CallRouter {
   }
 
   private Outcome outcome(
-      String child, CallPlan plan, @Nullable Object[] arguments, @Nullable Duration within) {
+      String child,
+      CallPlan plan,
+      @Nullable Object[] arguments,
+      @Nullable Duration within,
+      @Nullable JoinedCall joined) {
     List<String> chain = local.chains().current();
     if (chain.contains(child)) {
       throw CallLog.LOG.cycle(child, String.join(" -> ", chain) + " -> " + child);
     }
     local.chains().awaitOutputGate();
     Callee callee = local.children().find(child);
-    if (callee != null && !plan.returnsStage() && keyOf(plan, arguments) == null) {
+    if (callee != null
+        && joined == null
+        && !plan.returnsStage()
+        && keyOf(plan, arguments) == null) {
       Outcome outcome = tryDirect(callee, child, plan, arguments, chain);
       if (outcome != null) {
         return outcome;
@@ -310,7 +360,7 @@ public final class CallRouter {
     // Also for a child that is not local now: it may be starting here, or moving here.
     CallerThread thread =
         !plan.returnsStage() && local.propagation().needsCallerThread() ? new CallerThread() : null;
-    PendingCall call = prepare(child, plan, arguments, within, chain, thread);
+    PendingCall call = prepare(child, plan, arguments, within, chain, thread, joined);
     outgoing.add(call);
     DeadlockDetector.Wait wait = deadlocks.begin(call);
     try {
@@ -335,7 +385,9 @@ public final class CallRouter {
     for (int retry = 0; ; retry++) {
       if (!outgoing.has(child)) {
         direct = direct == null ? direct(callee, child, plan, arguments, chain) : direct;
-        if (callee.performNow(direct)) {
+        if (direct == null) {
+          return null;
+        } else if (callee.performNow(direct)) {
           return direct.outcome();
         }
       }
@@ -346,7 +398,8 @@ public final class CallRouter {
     }
   }
 
-  private DirectCall direct(
+  /** Null if the method cannot be answered on this thread. */
+  private @Nullable DirectCall direct(
       Callee callee,
       String child,
       CallPlan plan,
@@ -356,6 +409,8 @@ public final class CallRouter {
     Target target = incoming.methodsOf(type).find(plan.type(), plan.key());
     if (target == null) {
       throw CallLog.LOG.wrongType(child, type.getName());
+    } else if (target.beginsUnit()) {
+      return null;
     }
     List<String> context = local.propagation().capture(child, true);
     return new DirectCall(
@@ -392,7 +447,8 @@ public final class CallRouter {
     CallTimer timer = CallTimer.begin();
     PendingCall call;
     try {
-      call = prepare(child, plan, arguments, within, List.of(), null);
+      excludeFromUnit(child);
+      call = prepare(child, plan, arguments, within, List.of(), null, null);
       outgoing.add(call);
     } catch (RuntimeException refused) {
       recordCompletion(timer, child, method, refused);
@@ -431,7 +487,8 @@ public final class CallRouter {
 
   private void cast(
       String child, CallPlan plan, @Nullable Object[] arguments, @Nullable Duration within) {
-    PendingCall call = prepare(child, plan, arguments, within, List.of(), null);
+    excludeFromUnit(child);
+    PendingCall call = prepare(child, plan, arguments, within, List.of(), null, null);
     if (within == null && plan.deadline() == null) {
       call.limitDeliveryOnly();
     }
@@ -453,13 +510,15 @@ public final class CallRouter {
       @Nullable Object[] arguments,
       @Nullable Duration within,
       List<String> chain,
-      @Nullable CallerThread thread) {
+      @Nullable CallerThread thread,
+      @Nullable JoinedCall joined) {
     CallIdentity identity = keyOf(plan, arguments);
     if (cluster.hasLostQuorum()) {
       throw CallLog.LOG.quorumLost(child);
     }
     local.chains().awaitOutputGate();
-    List<String> context = withCreation(local.propagation().capture(child, false), !existingOnly);
+    List<String> captured = withCreation(local.propagation().capture(child, false), !existingOnly);
+    List<String> context = joined == null ? captured : joined.addTo(captured);
     boolean isLocal = identity == null && local.children().find(child) != null;
     return new PendingCall(
         child,
@@ -482,12 +541,11 @@ public final class CallRouter {
 
   /** Captures a read-only call and the context of this thread, so that a watch can repeat the call. */
   WatchedMethod watch(String child, Class<?> type, RecordedQuery query, @Nullable Duration within) {
+    excludeFromUnit(child);
     Method method = query.call().method();
     CallPlan plan = plan(type, method).copying();
-    boolean readOnly = Declarations.of(CallPlan.beanOf(beans, type), method)
-        .onMethod(ReadOnly.class)
-        .isPresent();
-    if (query.ignoresResult() || plan.returnsStage() || !readOnly) {
+    CallMode mode = CallMode.of(CallPlan.beanOf(beans, type), method);
+    if (query.ignoresResult() || plan.returnsStage() || !mode.readOnly() || mode.unit()) {
       throw WatchLog.LOG.notWatchable(method.getName());
     }
     local.chains().awaitOutputGate();

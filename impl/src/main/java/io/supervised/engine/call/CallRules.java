@@ -10,6 +10,7 @@ import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Receivers;
+import io.supervised.engine.child.unit.UnitRules;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -56,6 +57,7 @@ public final class CallRules {
     }
     definitionErrors.addAll(TimerRules.definitionErrors(bean));
     definitionErrors.addAll(CreatingMethods.definitionErrors(bean));
+    definitionErrors.addAll(UnitRules.definitionErrors(bean));
     var unused = DeliveryRules.of(bean, definitionErrors::add);
     checkHandlers(bean, Receive.class, Receivers::of, definitionErrors);
     checkHandlers(bean, Undeliverable.class, Receivers::ofUndeliverable, definitionErrors);

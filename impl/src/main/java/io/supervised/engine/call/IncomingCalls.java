@@ -13,6 +13,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.CallerThread;
@@ -20,6 +21,7 @@ import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.child.state.Rollout.Gap;
+import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.codec.OtherReleaseException;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.InvocationTargetException;
@@ -168,7 +170,8 @@ final class IncomingCalls {
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean known = cluster.isKnownAbsent(absent);
       if (known
-          && !cluster.startsOnDemand(absent, bean -> mayStart(bean, arrival))
+          && !cluster.startsOnDemand(
+              absent, bean -> mayStart(bean, arrival), JoinedCall.isIn(arrival.context()))
           && cluster.confirmAbsence(absent)) {
         call.refused(RefusalReason.NO_SUCH_CHILD, failure);
       } else if (local.children().awaitsStore(absent)) {
@@ -255,6 +258,7 @@ final class IncomingCalls {
     private boolean unknownMethod;
     private @Nullable Method method; // null for a reliable message, whose content selects it
     private @Nullable CallIdentity identity;
+    private @Nullable JoinedCall joined;
     private volatile boolean concurrent;
 
     Call(Arrival arrival, ReplyTo replyTo) {
@@ -270,6 +274,10 @@ final class IncomingCalls {
 
     void enqueueAt(Callee child) {
       assert bean == Object.class : "a call is enqueued once";
+      if (arrival.method() == BeanMethods.UNIT) {
+        settleUnit(child);
+        return;
+      }
       receiver = child.bean();
       bean = child.bean().type();
       BeanMethods methods = methodsOf(bean);
@@ -286,8 +294,26 @@ final class IncomingCalls {
       }
       method = target == null ? null : target.method();
       identity = CallIdentity.from(arrival.context());
-      concurrent = identity == null && target != null && target.concurrent();
+      joined = JoinedCall.from(arrival.context());
+      concurrent = identity == null && joined == null && target != null && target.concurrent();
       child.enqueue(this);
+    }
+
+    /** The request bypasses the mailbox, whose calls may be waiting for the end of that unit. */
+    private void settleUnit(Callee child) {
+      progress.set(Progress.BEGUN);
+      CompletionStage<String> verdict =
+          child.settleUnit((String) requireNonNull(arrival.arguments().apply(fields -> {})[0]));
+      if (verdict == null) {
+        refused(RefusalReason.NOT_HERE, "");
+      } else {
+        var unused = verdict.whenComplete(this::completed);
+      }
+    }
+
+    @Override
+    public @Nullable JoinedCall joins() {
+      return joined;
     }
 
     /** The node whose release has written the call; null for a message, which its sender may have stored under another one. */
@@ -513,7 +539,11 @@ final class IncomingCalls {
     }
 
     private void threw(Throwable thrown) {
-      if (identity != null && local.deliveries().isUnconfirmed(thrown)) {
+      if (thrown instanceof UnitConflictException) {
+        refused(
+            joined == null ? RefusalReason.NOT_HERE : RefusalReason.CONFLICT,
+            joined == null ? FROM_MAILBOX : String.valueOf(thrown.getMessage()));
+      } else if (identity != null && local.deliveries().isUnconfirmed(thrown)) {
         abandoned(); // the caller repeats it
       } else if (claimReply()) {
         replyTo.threw(thrown);

@@ -29,9 +29,14 @@ record LocalCallContext(
     return children.host().orElseThrow().deliveries();
   }
 
-  /** The requests between nodes, whose names no child can have, do not depend on the release of the application. */
+  /** Whether a name is that of a request between nodes, which no child can have. */
+  static boolean isInternal(String called) {
+    return called.isEmpty() || Character.isISOControl(called.charAt(0));
+  }
+
+  /** The requests between nodes do not depend on the release of the application. */
   Rollout rolloutFor(String called) {
-    return called.isEmpty() || Character.isISOControl(called.charAt(0))
+    return isInternal(called)
         ? Rollout.NONE
         : children.host().map(ChildHost::rollout).orElse(Rollout.NONE);
   }

@@ -9,6 +9,7 @@ import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.mailbox.CallerThread;
 import io.supervised.engine.codec.Codec;
@@ -194,9 +195,9 @@ final class PendingCall {
     return outcome;
   }
 
-  /** Whether the child recognizes a duplicate. */
+  /** Whether the child recognizes a duplicate. A unit of work is repeated as a whole. */
   boolean isRepeatable() {
-    return CallIdentity.isIn(context);
+    return CallIdentity.isIn(context) && !JoinedCall.isIn(context);
   }
 
   /** Notes that an attempt may have run, if the call is repeatable. */

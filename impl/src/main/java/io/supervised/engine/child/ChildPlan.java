@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param stopTimeout how long it may take to stop
  * @param state reads and writes its replicated state
  * @param ticks the time up to which the ticks of its {@link CronMethod}s have run, by method
- * @param existsByState whether it is an entity that exists only once a {@code @Creates} method has written its state
+ * @param existsByState whether it is an entity that exists only once a {@code @Creates} method or a unit of work has written its state
  * @param usedUntil a time after which earlier activations have not been used, in epoch milliseconds; {@link Long#MAX_VALUE} if none is known
  */
 public record ChildPlan(

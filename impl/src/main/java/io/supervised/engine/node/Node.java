@@ -10,6 +10,7 @@ import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.unit.UnitScope;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.Protocol;
@@ -137,6 +138,9 @@ public final class Node {
   public void broadcast(Object event, Set<String> tags, @Nullable ChildContext sender) {
     LiveChild running = parts.currentChild.get().orElse(null);
     LiveChild child = sender == null ? running : (LiveChild) sender;
+    if (child == null || child.bean().entity().isEmpty()) {
+      UnitScope.exclude(() -> "a cluster-wide event that no entity fires");
+    }
     parts.broadcaster.fire(
         event, tags, child == null ? null : child.heldEvents(), child == running);
   }

@@ -454,6 +454,9 @@ public final class NodeWiring {
       children.countCalls();
     }
     configuration.cluster().store().ifPresent(store -> children.refuseWhile(store::isRefusing));
+    if (configuration.ownership().available()) {
+      children.units().refuseForSeveralOwners();
+    }
     StuckCallLimits limits = configuration.supervision().stuckCallLimits();
     limits
         .interval()

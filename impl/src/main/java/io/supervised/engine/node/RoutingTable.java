@@ -77,8 +77,8 @@ record RoutingTable(
   }
 
   @Override
-  public boolean startsOnDemand(String child, Predicate<Class<?>> called) {
-    return !RegistrarNames.isRegistrar(child) && onDemand.get().begin(child, called);
+  public boolean startsOnDemand(String child, Predicate<Class<?>> called, boolean inUnit) {
+    return !RegistrarNames.isRegistrar(child) && onDemand.get().begin(child, called, inUnit);
   }
 
   @Override

@@ -197,6 +197,9 @@ public final class Activation {
     starts++;
     record.moveHistory(record.moveHistory().used(next));
     token = next;
+    if (isOfAnotherStart() && work.inUnit()) {
+      work = PendingWork.NONE; // of an entity that a unit did not create
+    }
     startId = decision.startId();
     startTime = context.node().now();
     phase = Phase.STARTING;
@@ -274,9 +277,15 @@ public final class Activation {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
       work = PendingWork.of(state);
-      reportCreation(activation);
+      if (unreported && (!work.inUnit() || EntityRecord.of(state) != EntityRecord.NONE)) {
+        reportCreation(activation);
+      }
       return withDueTime(
           notingState(context.states().write(name, stateEntry(state, unchangedSince))));
+    }
+    if (PendingWork.of(state).inUnit()) {
+      return WriteOutcome.ACTIVATION_ENDED
+          .completed(); // a vote or a decision that no one can read must not count
     }
     boolean endedHere = grant.owns(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
@@ -344,9 +353,27 @@ public final class Activation {
    * transaction, with an empty state.
    */
   public Optional<ChildEntry> reserveState(Token activation, Snapshot state) {
-    return hasEnded(activation)
-        ? Optional.empty()
-        : Optional.of(stateEntry(ownsState() ? state : Snapshot.DROPPED, null));
+    PendingWork reserved = PendingWork.of(state);
+    if (hasEnded(activation) || (reserved.inUnit() && !ownsState())) {
+      return Optional.empty();
+    } else if (reserved.inUnit()) {
+      work = reserved;
+    }
+    return Optional.of(stateEntry(ownsState() ? state : Snapshot.DROPPED, null));
+  }
+
+  /** Whether a tombstone could delete the intent or the decision of a unit of work. A record that no activation can read does not prevent that. */
+  public boolean mayBeInUnit() {
+    return work.inUnit()
+        || switch (phase) {
+          case STARTING, ACTIVE, STOPPING ->
+            context.children().mayBeInUnit(name, requireNonNull(token));
+          case IDLE ->
+            cause != StartCause.FIRST_CALL
+                && !record.isGivenUp()
+                && context.node().canRunHere(record.spec());
+          case BACKOFF -> false;
+        };
   }
 
   private boolean ownsState() {
@@ -375,6 +402,9 @@ public final class Activation {
   void ended(Token activation, ActivationOutcome ending) {
     if (hasEnded(activation)) {
       return;
+    }
+    if (ending.work().inUnit()) {
+      work = ending.work();
     }
     boolean crashed = ending.exit().isCrash() && !context.node().isShuttingDown();
     boolean byItself = crashed || ending.exit() == ExitReason.NORMAL;

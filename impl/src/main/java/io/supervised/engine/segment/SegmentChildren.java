@@ -45,6 +45,11 @@ public interface SegmentChildren {
     return EntityRecord.RETAINED;
   }
 
+  /** As {@link io.supervised.engine.child.entity.EntityLife#mayBeInUnit}; true if the activation has ended. */
+  default boolean mayBeInUnit(String child, Token token) {
+    return false;
+  }
+
   /** Whether the end of a child fires {@code EntityEnded}, which only its activation can commit. */
   default boolean announcesEnd(StoredSpec spec) {
     return false;

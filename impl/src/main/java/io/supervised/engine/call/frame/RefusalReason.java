@@ -39,6 +39,8 @@ public enum RefusalReason {
 
   /** Only another release may understand the call, and the child cannot move there. */
   OTHER_RELEASE(13, false),
+  /** The call belongs to a unit of work that must be rolled back and repeated. */
+  CONFLICT(14, false),
   /** The child and the caller wait for each other. */
   CYCLE(11, false),
 
@@ -83,6 +85,7 @@ public enum RefusalReason {
       case NO_LEASE -> NO_LEASE;
       case OVERLOADED -> OVERLOADED;
       case NO_STORE -> NO_STORE;
+      case CONFLICT -> CONFLICT;
       case EXPIRED -> EXPIRED;
     };
   }

@@ -36,8 +36,9 @@ public interface ChildLocations {
    * it.
    *
    * @param called tests whether a bean class has the called type and method
+   * @param inUnit whether the call has joined a unit of work, with which a new entity must commit
    */
-  default boolean startsOnDemand(String child, Predicate<Class<?>> called) {
+  default boolean startsOnDemand(String child, Predicate<Class<?>> called, boolean inUnit) {
     return false;
   }
 

@@ -9,6 +9,7 @@ import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.timer.ChildTimers;
+import io.supervised.engine.child.unit.ChildUnits;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
@@ -81,6 +82,7 @@ record ActivationStart(
     SupervisedBean bean = child.bean();
     host.problems().started(child.plan().name());
     child.attachInstance(created);
+    ChildUnits units = keeper != null && child.life().mayBeInUnit() ? child.units() : null;
     prepareDeliveries();
     boolean active = child.end().tryActivate(() -> {
       host.listener().started(child);
@@ -91,6 +93,9 @@ record ActivationStart(
           .ifPresent(method -> startLoop(created, method));
     });
     if (active) {
+      if (units != null) {
+        units.resume();
+      }
       host.resumeCalls(child);
       child.usedLedger().ifPresent(ledger -> ledger.scheduler().saveSoon());
       child

@@ -11,8 +11,10 @@ import io.supervised.engine.child.bean.ObservedInstance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallCommit.HeldReply;
 import io.supervised.engine.child.commit.CallMode;
+import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.entity.Creation;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.AsyncResults;
 import io.supervised.engine.child.mailbox.CallCompletion;
@@ -26,6 +28,8 @@ import io.supervised.engine.child.mailbox.RunningCalls.Running;
 import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.child.unit.ChildUnits;
+import io.supervised.engine.child.unit.Verdict;
 import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.child.watch.WatchedInstance;
 import io.supervised.engine.metrics.LatencyHistogram;
@@ -37,11 +41,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
@@ -58,6 +64,7 @@ public final class ChildCalls implements Callee {
 
   private volatile long lastUse; // when the last use began, or the activation
   private boolean mayHoldReply; // of the call that has the turn
+  private @Nullable Thread joined; // the thread of the joined call that has the turn
   private String stageMethod = "?"; // the last one that returned a stage in its turn
 
   /** Creates an empty mailbox for the activation. */
@@ -83,6 +90,13 @@ public final class ChildCalls implements Callee {
   @Override
   public void enqueue(Delivery call) {
     mailbox.add(call);
+  }
+
+  @Override
+  public CompletionStage<String> settleUnit(String request) {
+    return bean().state().isPresent()
+        ? child.units().receive(request)
+        : CompletableFuture.completedStage(Verdict.UNDECIDED.name());
   }
 
   @Override
@@ -177,7 +191,10 @@ public final class ChildCalls implements Callee {
   }
 
   private boolean waitsForTermination(Delivery call) {
-    return child.isTerminating() && call.hasCaller() && child.life().postpones(call);
+    return child.isTerminating()
+        && call.hasCaller()
+        && !child.isLocked()
+        && child.life().postpones(call);
   }
 
   private boolean needsStore(Delivery call) {
@@ -198,13 +215,41 @@ public final class ChildCalls implements Callee {
     }
     if (!call.isConcurrent()) {
       mayHoldReply = call.acceptsHeldReply();
+      joined = call.joins() == null ? null : Thread.currentThread();
     }
     LogContext before = log.enter();
     try {
-      call.perform(asSeenBy(call.identity(), instance));
+      call.perform(withUnits(call, asSeenBy(call.identity(), instance)));
     } finally {
+      if (!call.isConcurrent()) {
+        joined = null;
+      }
       LogContext.leave(before);
       running.end(runningCall);
+    }
+  }
+
+  private Instance withUnits(Delivery call, Instance instance) {
+    CallModes modes = child.modes();
+    return call.joins() != null || modes.hasUnits()
+        ? ChildUnits.asSeenBy(call, instance, child, modes, child::units)
+        : instance;
+  }
+
+  /** Whether this thread runs a call that has joined a unit of work. */
+  boolean runsJoinedCall() {
+    return joined == Thread.currentThread();
+  }
+
+  /** As {@link Mailbox#lend}. */
+  boolean lendTurn(long pauseNanos, Predicate<UnitId> preferred, long limitNanos) {
+    boolean holds = mayHoldReply;
+    Runnable resume = running.suspend();
+    try {
+      return mailbox.lend(pauseNanos, preferred, limitNanos);
+    } finally {
+      resume.run();
+      mayHoldReply = holds;
     }
   }
 

@@ -20,6 +20,7 @@ import io.supervised.engine.child.metrics.NodeMetrics;
 import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.child.timer.ScheduledJobs;
 import io.supervised.engine.child.timer.TimerClock;
+import io.supervised.engine.child.unit.NodeUnits;
 import io.supervised.engine.codec.Codec;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -56,6 +57,7 @@ public final class ChildHost {
   private final Codec stateCodec;
   private volatile Rollout rollout = Rollout.NONE;
   private final NodeDeliveries deliveries;
+  private final NodeUnits units;
   private final ChildProblems problems;
   private final ScheduledJobs jobs;
   private final Instant startedAt;
@@ -96,6 +98,7 @@ public final class ChildHost {
     this.startedAt = clock.instant();
     this.stateCodec = stateCodec;
     this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
+    this.units = new NodeUnits(threads, () -> rollout.level());
     this.problems = new ChildProblems(deliveries::problems);
     this.jobs = new ScheduledJobs(
         timerClock, chains, problems, this::countsCalls, name -> find(name).map(LiveChild::timers));
@@ -153,6 +156,10 @@ public final class ChildHost {
 
   public NodeDeliveries deliveries() {
     return deliveries;
+  }
+
+  public NodeUnits units() {
+    return units;
   }
 
   public ScheduledJobs jobs() {

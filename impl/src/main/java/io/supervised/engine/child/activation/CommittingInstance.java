@@ -13,19 +13,25 @@ import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.delivery.ChildLedger;
 import io.supervised.engine.child.delivery.DeliveryContext;
+import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.entity.Creation;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.Mailbox;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.child.unit.ChildUnits;
+import io.supervised.engine.child.unit.UnitContext;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The instance as calls see it: each runs through a {@link CallCommit}, for which this class acts on the activation. Thread-safe. */
-final class CommittingInstance implements ForwardingInstance, DeliveryContext {
+final class CommittingInstance implements ForwardingInstance, DeliveryContext, UnitContext {
   private final LiveChild child;
   private final ChildHost host;
   private final CallModes modes;
@@ -40,6 +46,10 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext {
     this.host = host;
     this.modes = modes;
     this.creation = creation;
+  }
+
+  CallModes modes() {
+    return modes;
   }
 
   void wrap(Instance created) {
@@ -104,15 +114,37 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext {
     if (mode.pipelined()) {
       host.chains().gateOutput(this::awaitOutput);
     }
-    return new CallCommit(this, mode, receipt == null ? null : new ReceiptRecorder(receipt, method))
+    if (creation.isPending() && !CreatingMethods.existIn(child.bean().type())) {
+      createImplicitly();
+    }
+    ReceiptRecorder recorder = receipt == null ? null : new ReceiptRecorder(receipt, method);
+    if (mode.unit() || child.calls().runsJoinedCall()) {
+      return child
+          .units()
+          .commit(
+              method,
+              mode,
+              (inUnit, part) -> new CallCommit(this, inUnit, recorder, part),
+              () -> instance().invoke(method, arguments));
+    }
+    return new CallCommit(this, mode, recorder, null)
         .run(() -> child.calls().limitStage(method, mode, instance().invoke(method, arguments)));
+  }
+
+  /** The entity was started for a unit of work, and any call creates it. */
+  private void createImplicitly() {
+    if (isLocked()) {
+      creation.promise();
+    } else {
+      creation.commit();
+    }
   }
 
   @Override
   public void run(Runnable task) {
     awaitOutput();
     try {
-      new CallCommit(this, CallMode.ofTask(child.bean().type()), null).run(() -> {
+      new CallCommit(this, CallMode.ofTask(child.bean().type()), null, null).run(() -> {
         instance().run(task);
         return null;
       });
@@ -139,6 +171,33 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext {
   @Override
   public void written(Ledger saved, WriteOutcome outcome) {
     child.usedLedger().ifPresent(ledger -> ledger.scheduler().written(saved, outcome));
+    ChildUnits units = child.usedUnits();
+    if (units != null) {
+      units.written(saved, outcome);
+    }
+  }
+
+  @Override
+  public Mailbox mailbox() {
+    return child.mailbox();
+  }
+
+  @Override
+  public boolean lendTurn(long pauseNanos, Predicate<UnitId> preferred, long limitNanos) {
+    return child.calls().lendTurn(pauseNanos, preferred, limitNanos);
+  }
+
+  @Override
+  public void compactReceipts() {
+    child.ledger().compactKeys();
+  }
+
+  @Override
+  public void resumeDeliveries() {
+    if (child.usedLedger().isEmpty()
+        && (child.currentLedger().backlog().size() > 0 || child.isTerminating())) {
+      child.ledger().scheduler().saveSoon();
+    }
   }
 
   @Override

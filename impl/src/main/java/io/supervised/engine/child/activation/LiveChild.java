@@ -1,5 +1,7 @@
 package io.supervised.engine.child.activation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.Caller;
 import io.supervised.Child;
 import io.supervised.ClusterNode;
@@ -13,6 +15,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.StateKeeper;
@@ -27,6 +30,7 @@ import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Mailbox;
 import io.supervised.engine.child.timer.ChildTimers;
+import io.supervised.engine.child.unit.ChildUnits;
 import io.supervised.engine.child.watch.StateVersion;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +70,7 @@ public final class LiveChild implements EntityActivation, Movable {
   private volatile @Nullable Instance instance;
   private volatile @Nullable StateKeeper keeper;
   private volatile @Nullable ChildLedger ledger;
+  private volatile @Nullable ChildUnits units;
   private volatile boolean lastSnapshotTaken;
   private volatile @Nullable Thread destroying;
 
@@ -307,6 +312,34 @@ public final class LiveChild implements EntityActivation, Movable {
     return Optional.ofNullable(ledger);
   }
 
+  /** Created on first use, so that other children pay nothing. The keeper must be loaded. */
+  ChildUnits units() {
+    ChildUnits used = units;
+    if (used != null) {
+      return used;
+    }
+    synchronized (committing) {
+      if (units == null) {
+        units = new ChildUnits(this, committing, requireNonNull(keeper), host.units());
+      }
+      return units;
+    }
+  }
+
+  boolean isLocked() {
+    return committing.isLocked();
+  }
+
+  CallModes modes() {
+    return committing.modes();
+  }
+
+  /** Null if it has not met a unit of work. */
+  @Nullable
+  ChildUnits usedUnits() {
+    return units;
+  }
+
   @Override
   public StateKeeper requireKeeper() {
     StateKeeper state = keeper;
@@ -454,6 +487,7 @@ public final class LiveChild implements EntityActivation, Movable {
   public OptionalLong idleSince() {
     return isRunning()
             && resources.isEmpty()
+            && (units == null || !units.isBusy())
             && usedLedger().filter(ChildLedger::keepsChildActive).isEmpty()
         ? calls.idleSince()
         : OptionalLong.empty();

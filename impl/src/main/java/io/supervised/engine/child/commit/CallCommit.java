@@ -24,6 +24,7 @@ public final class CallCommit {
   private final CommitContext child;
   private final CallMode mode;
   private final @Nullable ReceiptRecorder receipt;
+  private final @Nullable UnitPart unit;
   private final int ledgerChanges;
 
   /** Whether the call creates its entity if it commits. */
@@ -40,6 +41,9 @@ public final class CallCommit {
   /** Whether other calls may have run since this one began. */
   private boolean sharedTurn;
 
+  /** The transactional method that has ended last. */
+  private @Nullable Method ended;
+
   /** The code of a call. */
   @FunctionalInterface
   public interface Invocation {
@@ -52,8 +56,13 @@ public final class CallCommit {
     private HeldReply() {}
   }
 
-  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder. */
-  public CallCommit(CommitContext child, CallMode mode, @Nullable ReceiptRecorder receipt) {
+  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder, and {@code unit} unless it is in a unit of work. */
+  public CallCommit(
+      CommitContext child,
+      CallMode mode,
+      @Nullable ReceiptRecorder receipt,
+      @Nullable UnitPart unit) {
+    this.unit = unit;
     this.child = child;
     this.mode = mode;
     StateKeeper keeper = child.keeper();
@@ -109,7 +118,7 @@ public final class CallCommit {
     CallTransactions.bind(transactions);
     HeldEvents.bind(events);
     try {
-      return invocation.invoke();
+      return unit == null ? invocation.invoke() : unit.invoke(invocation);
     } finally {
       CallTransactions.bind(null);
       HeldEvents.bind(null);
@@ -307,12 +316,23 @@ public final class CallCommit {
   }
 
   void methodEnded(Method method, @Nullable Object result, @Nullable Throwable thrown) {
+    ended = method;
     if (receipt != null) {
       receipt.methodEnded(method, result, thrown);
     }
   }
 
-  void prepareReceipt() {
+  void beginTransaction(boolean midCall) {
+    if (unit != null) {
+      unit.beginTransaction(midCall);
+    }
+  }
+
+  /** Completes the ledger, which commits with the transaction. */
+  void prepareLedger() {
+    if (unit != null) {
+      unit.prepareTransaction(ended);
+    }
     if (receipt != null) {
       receipt.prepareTransaction();
     }
@@ -324,14 +344,16 @@ public final class CallCommit {
     if (receipt != null) {
       child.requireKeeper().snapshotLock().release();
     }
-    if (creates && child.creation().isPending()) {
+    if (creates && child.creation().isPending() && !child.isLocked()) {
       child.terminate(); // if that fails, it ends as an idle child
     }
   }
 
   /** The call, or a transaction in it, can no longer be undone. */
   void committed() {
-    if (creates) {
+    if (creates && child.isLocked()) {
+      child.creation().promise();
+    } else if (creates) {
       child.creation().commit();
     }
   }

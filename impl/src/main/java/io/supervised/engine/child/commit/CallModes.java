@@ -1,7 +1,9 @@
 package io.supervised.engine.child.commit;
 
 import io.supervised.Pipelined;
+import io.supervised.Run;
 import io.supervised.Stateful;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -15,17 +17,24 @@ import org.jspecify.annotations.Nullable;
 public final class CallModes {
   private final Class<?> bean;
   private final boolean pipelined;
+  private final boolean workLoop;
   private final Map<Method, CallMode> modes = new ConcurrentHashMap<>();
 
   private volatile @Nullable Boolean concurrentWriters;
+  private volatile @Nullable Boolean units;
 
   public CallModes(Class<?> bean) {
     this.bean = bean;
+    this.workLoop = Declarations.annotationsIn(bean).anyMatch(Run.class::isInstance);
     this.pipelined = bean.isAnnotationPresent(Pipelined.class);
   }
 
   public boolean isPipelined() {
     return pipelined;
+  }
+
+  public boolean hasWorkLoop() {
+    return workLoop;
   }
 
   public CallMode of(Method method) {
@@ -39,6 +48,16 @@ public final class CallModes {
     if (known == null) {
       known = !methods(CallMode::writesConcurrently).isEmpty();
       concurrentWriters = known;
+    }
+    return known;
+  }
+
+  /** Whether a method begins a unit of work. Asked at every call. */
+  public boolean hasUnits() {
+    Boolean known = units;
+    if (known == null) {
+      known = !methods(CallMode::unit).isEmpty();
+      units = known;
     }
     return known;
   }

@@ -89,6 +89,7 @@ public final class CallTransactions {
    * @param midCall whether the method may have changed the state before
    */
   public void begin(Transaction transaction, boolean midCall) {
+    call.beginTransaction(midCall);
     settle();
     call.events().beginTransaction(midCall);
     if (!call.isExemptFromRollback()) {
@@ -115,7 +116,7 @@ public final class CallTransactions {
       throw child.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
     }
     child.awaitOutput();
-    call.prepareReceipt();
+    call.prepareLedger();
     if (atomic || call.isDurable()) {
       withoutTracking(this::prepareState);
     }

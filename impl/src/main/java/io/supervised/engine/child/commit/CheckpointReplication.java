@@ -22,6 +22,7 @@ public final class CheckpointReplication {
 
   private @Nullable Snapshot written;
   private @Nullable CompletableFuture<WriteOutcome> lastWrite;
+  private volatile @Nullable UnitLock lock;
   private boolean timedOut;
   private boolean closed;
 
@@ -58,7 +59,12 @@ public final class CheckpointReplication {
     } else if (!child.creation().permitsWrites()) {
       return WriteOutcome.NOT_NEEDED.completed();
     }
-    Snapshot checkpoint = checkpoints.get();
+    UnitLock held = lock;
+    Snapshot checkpoint =
+        held == null ? checkpoints.get() : held.recordFor(checkpoints.get(), ledgers);
+    if (checkpoint == null) {
+      return WriteOutcome.NOT_NEEDED.completed();
+    }
     CompletableFuture<WriteOutcome> last = lastWrite;
     if (last != null
         && checkpoint.hasSameContent(written)
@@ -83,6 +89,23 @@ public final class CheckpointReplication {
       next.complete(WriteOutcome.TIMED_OUT);
     }
     return next;
+  }
+
+  /** Replicates the checkpoint with a new version. Once that is safe, no write of an earlier activation can become current, and no later one had begun before this call. */
+  public synchronized CompletableFuture<WriteOutcome> fence() {
+    restored = null;
+    written = null;
+    return write();
+  }
+
+  @Nullable
+  UnitLock lock() {
+    return lock;
+  }
+
+  /** Synchronized, so that no write combines a checkpoint with the lock of another time. */
+  synchronized void setLock(@Nullable UnitLock next) {
+    lock = next;
   }
 
   /** Blocks until all members have the checkpoint, or throws {@link io.supervised.OutcomeUnknownException}. */

@@ -24,6 +24,12 @@ public interface CommitContext {
 
   Existence creation();
 
+  /** Whether a unit of work holds the record, so that a call commits nothing. */
+  default boolean isLocked() {
+    StateKeeper keeper = keeper();
+    return keeper != null && keeper.unitLock() != null;
+  }
+
   /** Whether the child exists. An entity with {@code @Creates} methods runs before it does, and writes nothing until then. */
   interface Existence {
     /** The activation has read its record. */
@@ -34,6 +40,9 @@ public interface CommitContext {
 
     /** A {@code @Creates} method has committed. */
     void commit();
+
+    /** A unit of work has called such a method. The entity may write its intent, but does not exist until {@link #commit}. */
+    void promise();
 
     boolean permitsWrites();
 

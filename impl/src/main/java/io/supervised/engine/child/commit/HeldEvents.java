@@ -95,10 +95,23 @@ public final class HeldEvents {
   }
 
   private void scheduleFlush(boolean due) {
-    if (due && !flushScheduled && !unowned.isEmpty() && !child.creation().isPending()) {
+    if (due && !flushScheduled && !unowned.isEmpty() && !isWithheld()) {
       flushScheduled = true;
       child.runInTurn(this::flush);
     }
+  }
+
+  private boolean isWithheld() {
+    return child.creation().isPending() || child.isLocked();
+  }
+
+  /** Called in the turn: commits the events of a unit of work after this write, or discards them if that is null. */
+  public void endUnit(@Nullable CompletionStage<WriteOutcome> write) {
+    Batch batch = open(true);
+    if (write != null) {
+      batch.commitAfter(write);
+    }
+    batch.close();
   }
 
   private void flush() {
@@ -229,9 +242,9 @@ public final class HeldEvents {
       }
     }
 
-    /** Leaves the events of an entity that does not exist yet to the commit that creates it. */
+    /** Leaves the events to the commit that creates the entity, or to that of the unit which holds it. */
     private boolean hasEventsToRelease() {
-      if (child.creation().isPending()) {
+      if (isWithheld()) {
         synchronized (owner()) {
           unowned.addAll(0, events);
           events.clear();

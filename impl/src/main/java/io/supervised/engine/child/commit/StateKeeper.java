@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.UnitFacts;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.InstanceState;
 import io.supervised.engine.child.state.StateOwner;
@@ -12,6 +14,7 @@ import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.Method;
 import java.time.Instant;
@@ -97,10 +100,23 @@ public final class StateKeeper {
     }
     synchronized (snapshots) {
       if (!loaded) {
-        checkpoint = replication.writer().open();
+        Snapshot record = replication.writer().open();
+        Ledger saved = ledger.read(record);
+        UnitFacts.Intent intent = saved.units().intent();
+        checkpoint = intent == null
+            ? record
+            : ledger.write(saved.withUnits(units -> units.withIntent(null)), record);
         ledger.resetTo(checkpoint);
         replication.restored(checkpoint);
-        child.creation().loaded(replication.writer().hasOwnRecord());
+        if (intent != null) {
+          replication.setLock(new UnitLock(intent.id(), intent.creates(), checkpoint, intent));
+        }
+        child
+            .creation()
+            .loaded(replication.writer().hasOwnRecord() && (intent == null || !intent.creates()));
+        if (intent != null) {
+          child.creation().promise();
+        }
         stale = !rules.isStateless();
         loaded = true;
       }
@@ -162,17 +178,17 @@ public final class StateKeeper {
 
   /** Serializes the present state; throws whatever the code of the instance throws. */
   Snapshot snapshot() throws Exception {
-    return snapshot(codec);
+    return snapshot(codec, false);
   }
 
-  private Snapshot snapshot(Codec with) throws Exception {
+  private Snapshot snapshot(Codec with, boolean forLedger) throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {
         Ledger pending = ledger.get();
         // A bean without state carries along whatever an earlier release has left.
         Snapshot state = rules.isStateless()
             ? checkpoint
-            : instanceState().take(requireNonNull(subject), with, !pending.isEmpty());
+            : instanceState().take(requireNonNull(subject), with, forLedger || !pending.isEmpty());
         return ledger.write(pending, state).withLineage(checkpoint.lineageRound());
       } catch (RuntimeException failed) {
         if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
@@ -347,6 +363,42 @@ public final class StateKeeper {
     }
   }
 
+  // ---- units of work
+
+  /** Null unless a unit holds the record. */
+  public @Nullable UnitLock unitLock() {
+    return replication.lock();
+  }
+
+  /** Makes the changes of the following calls depend on the outcome of a unit. Called in the child's turn; throws if the state cannot be saved. */
+  public UnitLock lock(UnitId id) {
+    Snapshot before = savepoint();
+    try {
+      if (before == null || !LedgerSection.fits(before)) {
+        before = snapshot(codec, true);
+      }
+    } catch (Exception unsaved) {
+      throw ChildLog.LOG.noSavepoint(child.childName(), unsaved.toString());
+    }
+    UnitLock lock = new UnitLock(id, child.creation().isPending(), before, null);
+    replication.setLock(lock);
+    return lock;
+  }
+
+  /** Keeps or undoes the changes of the unit, without writing. Called in the child's turn; false if the checkpoint is final, so that the next activation must do it. */
+  public boolean unlock(boolean commit) {
+    Snapshot next = requireNonNull(unitLock()).recordAfter(commit, checkpoint);
+    boolean differs = !next.hasSameContent(checkpoint);
+    if (differs ? !setCheckpoint(next) : frozen) {
+      return false;
+    }
+    replication.setLock(null);
+    if (differs) {
+      rollBack(next);
+    }
+    return true;
+  }
+
   // ---- writes
 
   /**
@@ -354,12 +406,17 @@ public final class StateKeeper {
    * child's turn, or a rollback could undo the change.
    */
   public CompletableFuture<WriteOutcome> amend(UnaryOperator<Ledger> change) {
+    amendUnwritten(change);
+    return replication.write();
+  }
+
+  /** Leaves the change of {@link #amend} to the next write. */
+  public void amendUnwritten(UnaryOperator<Ledger> change) {
     synchronized (snapshots) {
       synchronized (this) {
         checkpoint = ledger.amend(change, checkpoint);
       }
     }
-    return replication.write();
   }
 
   /** Takes a checkpoint and replicates it; completes with false if either fails. */
@@ -369,9 +426,12 @@ public final class StateKeeper {
         : CompletableFuture.completedStage(false);
   }
 
-  @Nullable
-  Object copyOf(@Nullable Object result) {
+  public @Nullable Object copyOf(@Nullable Object result) {
     return codec.isolate(result, "result");
+  }
+
+  public @Nullable Object[] copyOfArguments(@Nullable Object[] arguments) {
+    return codec.isolateAll(arguments, "argument");
   }
 
   // ---- the end
@@ -410,7 +470,7 @@ public final class StateKeeper {
 
   /** Runs the last callbacks of a graceful stop, then writes the state; throws what its snapshot throws. */
   public void saveLast() throws Exception {
-    if (!frozen && (!runLastCallbacks() || takeLastCheckpoint())) {
+    if (!frozen && unitLock() == null && (!runLastCallbacks() || takeLastCheckpoint())) {
       closeAfterWrite();
     }
   }
@@ -420,7 +480,7 @@ public final class StateKeeper {
     try {
       return takeCheckpoint();
     } catch (SerializationException perhapsTooLarge) {
-      return setCheckpoint(snapshot(codec.withMaxBytes(StateRules.HARD_LIMIT)));
+      return setCheckpoint(snapshot(codec.withMaxBytes(StateRules.HARD_LIMIT), false));
     }
   }
 

@@ -16,6 +16,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.WriteOutcome;
@@ -89,6 +90,11 @@ public final class ChildLedger {
 
   ChildReceipts receipts() {
     return receipts;
+  }
+
+  /** Moves the older receipts of keys to their pages. Called in the child's turn; may block and throw. */
+  public void compactKeys() {
+    var unused = receipts.archive(ReceiptKind.KEY);
   }
 
   public DeliveryFailures failures() {

@@ -104,14 +104,16 @@ final class ChildReceipts {
     keeper.ledger().change(ledger -> ledger.with(kind, ledger.log(kind).add(receipt, expiry)));
   }
 
-  /** Compacts before the call takes its savepoint, so that no rollback returns to dropped pages. */
-  private ReceiptArchive archive(ReceiptKind kind) {
+  /** Compacts before the call takes its savepoint or a unit its lock, so that no rollback returns to dropped pages. */
+  ReceiptArchive archive(ReceiptKind kind) {
     ReceiptArchive archive = archives.remove(kind); // a failure discards it
     if (archive == null) {
       archive =
           new ReceiptArchive(kind, node.rules(child.bean().type()), new Pages(kind), log(kind));
     }
-    archive.compact(log(kind), now());
+    if (!context.isLocked()) {
+      archive.compact(log(kind), now());
+    }
     archives.put(kind, archive);
     return archive;
   }

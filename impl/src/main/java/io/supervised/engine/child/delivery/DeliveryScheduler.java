@@ -254,7 +254,9 @@ public final class DeliveryScheduler {
   public synchronized void end() {
     ended = true;
     cancelTimer();
-    Backlog last = keeper.ledger().read(keeper.checkpoint()).backlog();
+    Ledger saved = keeper.ledger().read(keeper.checkpoint());
+    // A termination aborts the unit of work that it overtakes.
+    Backlog last = (context.isLocked() || !saved.units().isEmpty() ? replicated : saved).backlog();
     boolean losesReminders = Ledger.losesReminders(keeper.checkpoint());
     if ((last.outgoing() > 0 || losesReminders) && !context.creation().isPending()) {
       var unused = child

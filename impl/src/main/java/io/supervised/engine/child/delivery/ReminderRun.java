@@ -12,6 +12,7 @@ import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
+import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.codec.OtherReleaseException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -104,6 +105,7 @@ record ReminderRun(
   private void ended(PendingMessage entry, @Nullable Throwable failure) {
     if (failure == null
         || node.isUnconfirmed(failure)
+        || failure instanceof UnitConflictException
         || (failure instanceof OtherReleaseException other && other.isMoving())) {
       done.accept(failure == null);
       return;

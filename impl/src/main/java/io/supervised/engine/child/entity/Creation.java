@@ -17,6 +17,7 @@ public final class Creation implements CommitContext.Existence {
   private enum Phase {
     UNREAD,
     PENDING,
+    PROMISED,
     COMMITTED,
     REPLICATED
   }
@@ -44,12 +45,12 @@ public final class Creation implements CommitContext.Existence {
 
   @Override
   public boolean isPending() {
-    return phase == Phase.PENDING;
+    return phase == Phase.PENDING || phase == Phase.PROMISED;
   }
 
   /** Whether a call must be refused because the entity does not exist and the call would not create it. May run application code. */
   public boolean refuses(Delivery call) {
-    return isPending() && call.hasCaller() && !call.mayCreate();
+    return phase == Phase.PENDING && call.hasCaller() && !call.mayCreate();
   }
 
   /** Whether all members are known to have the entity. */
@@ -59,12 +60,19 @@ public final class Creation implements CommitContext.Existence {
 
   @Override
   public boolean permitsWrites() {
-    return phase == Phase.COMMITTED || phase == Phase.REPLICATED;
+    return phase != Phase.UNREAD && phase != Phase.PENDING;
+  }
+
+  @Override
+  public void promise() {
+    if (phase == Phase.PENDING) {
+      phase = Phase.PROMISED;
+    }
   }
 
   @Override
   public void commit() {
-    if (phase == Phase.PENDING) {
+    if (isPending()) {
       phase = Phase.COMMITTED;
     }
   }

@@ -86,6 +86,15 @@ public final class EntityLife {
     return !used && hasNoWork() ? EntityRecord.IDLE : EntityRecord.RETAINED;
   }
 
+  /** False if the record has been read, and has neither an intent nor a decision of a unit of work. */
+  public boolean mayBeInUnit() {
+    StateKeeper keeper = commits.keeper();
+    return keeper != null
+        && (!keeper.isLoaded()
+            || commits.isLocked()
+            || !keeper.ledger().get().units().isEmpty());
+  }
+
   /** Such an entity answers no call, so a caller had better wait for its end. The wait is short, because a receiver may be the one that asks. */
   private boolean isAboutToEnd() {
     if (!child.replicatedLedger().terminating()) {
@@ -128,6 +137,7 @@ public final class EntityLife {
   /** As for a passivated entity, a pending delivery or a missed cron tick comes before the expiry. */
   private boolean hasNoWork() {
     return child.currentLedger().work().isNone()
+        && !commits.isLocked()
         && child.bean().crons().isEmpty()
         && !child.holdsResources();
   }
@@ -266,6 +276,7 @@ public final class EntityLife {
     boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;
     if (child.bean().entity().isEmpty()
         || call.isConcurrent()
+        || call.joins() != null
         || !(stalled || (isMessage && !cancellable))) {
       return false;
     } else if (!call.mayCreate()) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.child.entity;
 
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 
@@ -22,6 +23,11 @@ public enum EntityRecord {
       return NONE;
     } else if (PendingWork.of(record).isNone()) {
       return IDLE; // a termination is pending work, so the ledger need not be parsed
+    }
+    UnitFacts.Intent intent =
+        PendingWork.of(record).inUnit() ? Ledger.unitsOf(record).intent() : null;
+    if (intent != null && intent.creates()) {
+      return NONE;
     }
     return Ledger.isTerminating(record) ? TERMINATED : RETAINED;
   }

@@ -25,10 +25,16 @@ public record Ledger(
     RecentReceipts keys,
     RecentReceipts senders,
     boolean terminating,
-    LifeFacts life) {
+    LifeFacts life,
+    UnitFacts units) {
 
-  public static final Ledger EMPTY =
-      new Ledger(Backlog.EMPTY, RecentReceipts.EMPTY, RecentReceipts.EMPTY, false, LifeFacts.NONE);
+  public static final Ledger EMPTY = new Ledger(
+      Backlog.EMPTY,
+      RecentReceipts.EMPTY,
+      RecentReceipts.EMPTY,
+      false,
+      LifeFacts.NONE,
+      UnitFacts.NONE);
 
   /** Reads a record that needs no page, such as one of a backup. */
   public static Ledger of(Snapshot record) {
@@ -72,6 +78,10 @@ public record Ledger(
     return withoutPage(record).life;
   }
 
+  public static UnitFacts unitsOf(Snapshot record) {
+    return withoutPage(record).units;
+  }
+
   /** Whether the child of a record has committed its own termination. */
   public static boolean isTerminating(Snapshot record) {
     return withoutPage(record).terminating;
@@ -95,7 +105,7 @@ public record Ledger(
     Ledger ledger = work.isNone() ? EMPTY : withoutPage(record);
     return !work.isNone()
         && !ledger.terminating
-        && (work.messages() == 0 || !ledger.reminders().isEmpty());
+        && ((work.messages() == 0 && !work.inUnit()) || !ledger.reminders().isEmpty());
   }
 
   /** Whether a record is incomplete without its {@link BacklogPage}. */
@@ -117,7 +127,8 @@ public record Ledger(
         && keys.isEmpty()
         && senders.isEmpty()
         && !terminating
-        && life.equals(LifeFacts.NONE);
+        && life.equals(LifeFacts.NONE)
+        && units.isEmpty();
   }
 
   public RecentReceipts log(ReceiptKind kind) {
@@ -126,26 +137,36 @@ public record Ledger(
 
   public Ledger with(ReceiptKind kind, RecentReceipts log) {
     return kind == ReceiptKind.KEY
-        ? new Ledger(backlog, log, senders, terminating, life)
-        : new Ledger(backlog, keys, log, terminating, life);
+        ? new Ledger(backlog, log, senders, terminating, life, units)
+        : new Ledger(backlog, keys, log, terminating, life, units);
   }
 
   public Ledger with(UnaryOperator<Backlog> change) {
-    return new Ledger(change.apply(backlog), keys, senders, terminating, life);
+    return new Ledger(change.apply(backlog), keys, senders, terminating, life, units);
   }
 
   public Ledger withLife(LifeFacts facts) {
-    return new Ledger(backlog, keys, senders, terminating, facts);
+    return new Ledger(backlog, keys, senders, terminating, facts, units);
+  }
+
+  public Ledger withUnits(UnaryOperator<UnitFacts> change) {
+    return new Ledger(backlog, keys, senders, terminating, life, change.apply(units));
   }
 
   public Ledger withTermination(boolean requested) {
-    return new Ledger(backlog, keys, senders, requested, requested ? life : life.owingEnd(false));
+    return new Ledger(
+        backlog, keys, senders, requested, requested ? life : life.owingEnd(false), units);
   }
 
   /** What the next child of the name takes over from one whose termination cannot wait: the outbox, and the receipts of messages. */
   public Ledger ofSuccessor() {
     return new Ledger(
-        backlog.without(PendingMessage::isReminder), RecentReceipts.EMPTY, senders, false, life);
+        backlog.without(PendingMessage::isReminder),
+        RecentReceipts.EMPTY,
+        senders,
+        false,
+        life,
+        units);
   }
 
   /** Whether the outbox has a durable event. */
@@ -155,7 +176,7 @@ public record Ledger(
 
   /** Whether the child's own termination can take effect. */
   public boolean isFinished() {
-    return terminating && backlog.outgoing() == 0 && !life.owesEnd();
+    return terminating && backlog.outgoing() == 0 && !life.owesEnd() && units.isEmpty();
   }
 
   /** Whether the entity owes its {@code EntityEnded}, and no undeliverable message can cancel its termination any more. */
@@ -196,6 +217,10 @@ public record Ledger(
   }
 
   public PendingWork work() {
+    return units.isEmpty() ? deliveries() : deliveries().withUnit();
+  }
+
+  private PendingWork deliveries() {
     if (terminating && backlog.outgoing() == 0) {
       return new PendingWork(0, 0, 0);
     }

@@ -25,6 +25,9 @@ final class LedgerCodec {
   /** Adds the {@link LifeFacts}. Written only if there are any. */
   private static final int FORMAT_5 = 5;
 
+  /** Adds the {@link UnitFacts}. Written only if there are any. */
+  private static final int FORMAT_6 = 6;
+
   private static final int MESSAGE = 0;
   private static final int REMINDER = 1;
   private static final int CRON_REMINDER = 2;
@@ -48,9 +51,11 @@ final class LedgerCodec {
     BacklogPage page = ledger.backlog().page();
     List<PendingMessage> changed = ledger.backlog().changed();
     LifeFacts life = ledger.life();
-    int own = life.equals(LifeFacts.NONE)
-        ? Math.max(formatOf(changed), ledger.terminating() ? FORMAT_2 : FORMAT_1)
-        : FORMAT_5;
+    int own = !ledger.units().isEmpty()
+        ? FORMAT_6
+        : life.equals(LifeFacts.NONE)
+            ? Math.max(formatOf(changed), ledger.terminating() ? FORMAT_2 : FORMAT_1)
+            : FORMAT_5;
     int format = page == null ? own : Math.max(own, Math.max(FORMAT_2, page.format()));
     boolean extended = format > FORMAT_1;
     return WireOutput.encode(out -> {
@@ -64,10 +69,13 @@ final class LedgerCodec {
       write(changed, extended, out);
       write(ledger.keys(), out);
       write(ledger.senders(), out);
-      if (format == FORMAT_5) {
+      if (format >= FORMAT_5) {
         out.writeLong(life.lastEvent());
         out.writeInt(life.successions());
         out.writeBoolean(life.owesEnd());
+      }
+      if (format >= FORMAT_6) {
+        ledger.units().write(out);
       }
     });
   }
@@ -155,8 +163,14 @@ final class LedgerCodec {
       var unused = PendingWork.read(in);
       int format = in.readUnsignedByte();
       if (format == FORMAT_1) {
-        return new Ledger(addTo(Backlog.EMPTY, false, in), log(in), log(in), false, LifeFacts.NONE);
-      } else if (format < FORMAT_2 || format > FORMAT_5) {
+        return new Ledger(
+            addTo(Backlog.EMPTY, false, in),
+            log(in),
+            log(in),
+            false,
+            LifeFacts.NONE,
+            UnitFacts.NONE);
+      } else if (format < FORMAT_2 || format > FORMAT_6) {
         throw new StreamCorruptedException("ledger format " + format);
       }
       boolean terminating = in.readBoolean();
@@ -171,9 +185,10 @@ final class LedgerCodec {
           log(in),
           log(in),
           terminating,
-          format == FORMAT_5
+          format >= FORMAT_5
               ? new LifeFacts(in.readLong(), in.readInt(), in.readBoolean())
-              : LifeFacts.NONE);
+              : LifeFacts.NONE,
+          format >= FORMAT_6 ? UnitFacts.read(in) : UnitFacts.NONE);
     } catch (IOException damaged) {
       throw unreadable(damaged.toString());
     }

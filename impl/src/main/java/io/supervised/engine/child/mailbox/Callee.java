@@ -1,12 +1,19 @@
 package io.supervised.engine.child.mailbox;
 
 import io.supervised.engine.child.bean.SupervisedBean;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** A running child as its callers see it. */
 public interface Callee {
 
   /** The bean of which the child is an instance. */
   SupervisedBean bean();
+
+  /** Handles a request about a unit of work, without waiting for queued calls. Null if the child cannot answer now. */
+  default @Nullable CompletionStage<String> settleUnit(String request) {
+    return null;
+  }
 
   /** Adds a call to the mailbox, or refuses it immediately. */
   void enqueue(Delivery call);

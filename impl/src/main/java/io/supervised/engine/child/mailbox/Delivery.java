@@ -2,6 +2,7 @@ package io.supervised.engine.child.mailbox;
 
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.JoinedCall;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,6 +34,16 @@ public interface Delivery {
   /** Present if the child must apply it only once, however often it arrives. */
   default @Nullable CallIdentity identity() {
     return null;
+  }
+
+  /** Present if it is a call in a unit of work. */
+  default @Nullable JoinedCall joins() {
+    return null;
+  }
+
+  /** Whether it is a step in the end of a unit of work, which no unit may hold up. */
+  default boolean settlesUnit() {
+    return false;
   }
 
   /** Whether it is known to be a call that would create the child if that did not exist. May run application code. */

@@ -1,12 +1,16 @@
 package io.supervised.engine.child.mailbox;
 
+import io.supervised.engine.child.ledger.UnitId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,12 +18,15 @@ import org.jspecify.annotations.Nullable;
  * queued or running concurrently.
  *
  * <p>While calls are queued, one thread of the executor drains them. A caller that finds the mailbox idle may {@link #enter} it instead,
- * and run the call on its own thread. While the mailbox is on {@link #hold}, new calls wait. Thread-safe.
+ * and run the call on its own thread. While the mailbox is on {@link #hold}, new calls wait. While a unit of work has {@linkplain #reserve reserved} it, only the calls of that unit run. Thread-safe.
  */
 public final class Mailbox {
 
   /** Shared placeholder for a queue that has never been used, which is the case for most children. */
   private static final Deque<Delivery> NEVER_USED = new ArrayDeque<>(0);
+
+  /** Bounds how long a lender overlooks that the mailbox has closed. */
+  private static final long LOAN_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final int capacity;
   private final Executor executor;
@@ -33,6 +40,10 @@ public final class Mailbox {
   private boolean closed;
   private boolean extended; // the turn outlasts the thread that began it
   private boolean parked; // and that thread has left
+  private @Nullable Reservation reservation;
+
+  /** The units that may use the turn while its owner {@linkplain #lend lends} it; otherwise null. */
+  private @Nullable Reservation loan;
 
   /** Creates an open mailbox; {@code handler} performs or refuses a delivery, and must not throw. */
   public Mailbox(int capacity, Executor executor, Consumer<Delivery> handler) {
@@ -57,7 +68,7 @@ public final class Mailbox {
       if (isFull()) {
         return Refusal.OVERLOADED;
       }
-      if (isHeld()) {
+      if (isHeld() || reservation != null) {
         defer(delivery);
         return null;
       }
@@ -115,21 +126,119 @@ public final class Mailbox {
       if (closed && refusable) {
         return Refusal.NOT_HERE;
       }
-      if (isFull() && refusable) {
+      if (reservation != null && reservation.refuses(delivery)) {
+        return Refusal.CONFLICT;
+      }
+      if (isFull() && refusable && !delivery.settlesUnit()) {
         return Refusal.OVERLOADED;
       }
       if (isHeld() && !delivery.endsCall()) {
         defer(delivery);
-        return null;
+      } else {
+        append(delivery);
       }
-      append(delivery);
-      idle = !busy;
-      busy = true;
+      idle = claimTurn();
     }
     if (idle) {
       scheduleDrain();
     }
     return null;
+  }
+
+  /** Takes the turn for the next delivery, if the turn is free and a delivery may run. */
+  private boolean claimTurn() {
+    boolean claimed = !busy && peek() != null;
+    busy |= claimed;
+    return claimed;
+  }
+
+  /** The next delivery that may run. A unit is exempt from a hold, which may be waiting for its end. */
+  private @Nullable Delivery peek() {
+    Reservation only = reservation != null ? reservation : loan;
+    if (only == null) {
+      return waiting.peek();
+    }
+    Delivery first = firstAdmitted(waiting, only);
+    return first != null ? first : firstAdmitted(deferred, only);
+  }
+
+  private static @Nullable Delivery firstAdmitted(Deque<Delivery> queue, Reservation only) {
+    for (Delivery each : queue) {
+      if (each.settlesUnit() || each instanceof CallCompletion || only.admits(each)) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  private void remove(Delivery next) {
+    if (!waiting.remove(next)) {
+      deferred.remove(next);
+    }
+  }
+
+  /** Called in the turn, or before the first call: admits only the calls of a unit until {@link #cancelReservation}. */
+  public void reserve(Reservation unit) {
+    List<Delivery> refused = new ArrayList<>(0);
+    synchronized (this) {
+      reservation = unit;
+      waiting.removeIf(call -> unit.refuses(call) && refused.add(call));
+      deferred.removeIf(call -> unit.refuses(call) && refused.add(call));
+    }
+    refused.forEach(call -> call.refuse(Refusal.CONFLICT));
+  }
+
+  /** Called in the turn. */
+  public void cancelReservation() {
+    release(() -> reservation = null);
+  }
+
+  /**
+   * Lets other units use the turn of the running call, which keeps its place ahead of all other calls. Blocks until the call has the turn again.
+   *
+   * @param pauseNanos for how long any unit may begin
+   * @param preferred the units that may begin after that time too
+   * @param limitNanos for how long the call waits for the end of a unit
+   * @return false if the call must end without using the instance, because a unit still holds it or the mailbox is closed
+   */
+  public boolean lend(long pauseNanos, Predicate<UnitId> preferred, long limitNanos) {
+    long start = System.nanoTime();
+    synchronized (this) {
+      loan = new Reservation(any -> true, none -> false);
+    }
+    leave();
+    synchronized (this) {
+      boolean interrupted = await(() -> closed, start + pauseNanos);
+      loan = new Reservation(preferred, none -> false);
+      interrupted =
+          interrupted || await(() -> closed || (!busy && reservation == null), start + limitNanos);
+      loan = new Reservation(none -> false, none -> false);
+      while (busy) {
+        interrupted |= await(() -> !busy, System.nanoTime() + LOAN_CHECK_NANOS);
+      }
+      loan = null;
+      busy = true;
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+      return reservation == null && !closed && !interrupted;
+    }
+  }
+
+  /** Waits for a condition or a time, and returns whether the thread was interrupted. */
+  private synchronized boolean await(BooleanSupplier condition, long until) {
+    try {
+      while (!condition.getAsBoolean() && until - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, Math.min(until - System.nanoTime(), LOAN_CHECK_NANOS));
+      }
+      return false;
+    } catch (InterruptedException stop) {
+      return true;
+    }
+  }
+
+  public synchronized boolean isClosed() {
+    return closed;
   }
 
   private boolean isHeld() {
@@ -173,8 +282,7 @@ public final class Mailbox {
       deferred.removeIf(delivery -> delivery.isConcurrent() && concurrent.add(delivery));
       deferred.forEach(this::append);
       deferred.clear();
-      idle = !busy && !waiting.isEmpty();
-      busy |= idle;
+      idle = claimTurn();
     }
     concurrent.forEach(this::add);
     if (idle) {
@@ -184,7 +292,7 @@ public final class Mailbox {
 
   /** Gives the caller the turn if the mailbox is idle; it must {@link #leave} afterwards. */
   public synchronized boolean enter() {
-    if (closed || busy || isHeld()) {
+    if (closed || busy || isHeld() || reservation != null || loan != null) {
       return false;
     }
     busy = true;
@@ -219,7 +327,7 @@ public final class Mailbox {
 
   /** Lets the caller's concurrent call run; it must {@link #leaveConcurrent} afterwards. */
   public synchronized boolean enterConcurrent() {
-    if (closed || isHeld() || isFull()) {
+    if (closed || isHeld() || isFull() || reservation != null) {
       return false;
     }
     runningConcurrent++;
@@ -233,7 +341,7 @@ public final class Mailbox {
 
   /** Whether a call runs, or is about to. */
   public synchronized boolean isBusy() {
-    return busy || runningConcurrent > 0;
+    return busy || runningConcurrent > 0 || loan != null;
   }
 
   /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
@@ -284,7 +392,7 @@ public final class Mailbox {
 
   /** Passes the turn directly to the caller of the next call, if it runs that call itself. */
   private synchronized boolean passToCaller() {
-    Delivery next = waiting.peek();
+    Delivery next = peek();
     if (next == null) {
       return false;
     }
@@ -292,7 +400,7 @@ public final class Mailbox {
     if (caller == null || !caller.offer(() -> runAsCaller(next, caller))) {
       return false;
     }
-    waiting.remove();
+    remove(next);
     return true;
   }
 
@@ -325,7 +433,11 @@ public final class Mailbox {
   }
 
   private synchronized @Nullable Delivery next() {
-    return tryReleaseThread() || passToCaller() ? null : waiting.poll();
+    Delivery next = tryReleaseThread() || passToCaller() ? null : peek();
+    if (next != null) {
+      remove(next);
+    }
+    return next;
   }
 
   /** Whether the thread may leave, because the turn was extended or nothing waits. */
@@ -334,7 +446,7 @@ public final class Mailbox {
       parked = true;
       return true;
     }
-    if (!waiting.isEmpty()) {
+    if (peek() != null) {
       return false;
     }
     busy = false;

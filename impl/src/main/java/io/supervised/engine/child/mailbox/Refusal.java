@@ -17,6 +17,8 @@ public enum Refusal {
   /** The store cannot be written, and the node acknowledges nothing without it. */
   NO_STORE,
 
+  /** The call belongs to a unit of work that must not wait for the one that holds the entity. */
+  CONFLICT,
   /** The deadline of the call has passed. */
   EXPIRED
 }

@@ -126,6 +126,12 @@ public final class RunningCalls {
     }
   }
 
+  /** Lets other calls take the place of the one that has the turn, until the result is run. */
+  public Runnable suspend() {
+    Running suspended = exclusiveCall;
+    return () -> exclusiveCall = suspended;
+  }
+
   public void forEach(Consumer<Running> consumer) {
     Running call = exclusiveCall;
     if (call != null) {

@@ -26,7 +26,7 @@ public interface WatchLog extends BasicLogger {
   @Message(
       id = 7800,
       value =
-          "%s() cannot be awaited or watched. Return the result of a @ReadOnly method that is not asynchronous")
+          "%s() cannot be awaited or watched. Return the result of a @ReadOnly method that is neither asynchronous nor a @UnitOfWork")
   IllegalArgumentException notWatchable(String method);
 
   @Message(

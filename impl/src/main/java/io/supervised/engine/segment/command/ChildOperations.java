@@ -12,6 +12,7 @@ import io.supervised.StartResult.Started;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.child.unit.UnitScope;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
@@ -197,6 +198,7 @@ public record ChildOperations(
     if (context.terminatesItself().test(child)) {
       return true;
     }
+    UnitScope.exclude(() -> "the termination of child '" + child + "'");
     StopCommand command =
         (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
     StopCommand repetition =

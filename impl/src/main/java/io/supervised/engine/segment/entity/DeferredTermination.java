@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns the termination of a child that has durable events to deliver into the child's own, because a tombstone would delete them with its state.
+ * Turns the termination of a child that has durable events to deliver, or is in a unit of work, into the child's own, because a tombstone would delete them with its state.
  * The methods {@code of...} return empty if the child can be terminated at once. Not thread-safe.
  *
  * @param stopped as for {@link Registrar#terminate}
@@ -33,7 +33,8 @@ public record DeferredTermination(
   public Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
     SegmentChildren children = segment.context().children();
     boolean announces = entry.storedSpec().filter(children::announcesEnd).isPresent();
-    if ((!announces && entry.work().messages() == 0) || !children.deliversEvents(child)) {
+    if (!entry.work().inUnit()
+        && ((!announces && entry.work().messages() == 0) || !children.deliversEvents(child))) {
       return atOnce(announces);
     }
     var unused = new SegmentPassivation(segment).wake(child);
@@ -44,7 +45,12 @@ public record DeferredTermination(
     Activation activation = controller.activation();
     SegmentChildren children = segment.context().children();
     boolean announces = children.announcesEnd(controller.spec());
-    if (!children.deliversEvents(child) || controller.isGivenUp()) {
+    if (segment.context().isEntity(controller.spec()) && activation.mayBeInUnit()) {
+      return Optional.of(
+          activation.active().isEmpty() || isCommitting(controller)
+              ? Reply.unsettled()
+              : commit(controller, activation.lastToken()));
+    } else if (!children.deliversEvents(child) || controller.isGivenUp()) {
       return atOnce(announces);
     } else if (activation.active().isEmpty()) {
       boolean mayHaveEvents =

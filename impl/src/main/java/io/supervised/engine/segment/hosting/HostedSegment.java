@@ -257,6 +257,11 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
+  public boolean mayBeInUnit(String child, Token token) {
+    return children.find(child, token).map(live -> live.life().mayBeInUnit()).orElse(true);
+  }
+
+  @Override
   public boolean closeForEvents(String child, Token token) {
     return children
         .find(child, token)

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -98,7 +97,7 @@ public record SegmentPlan(
         limit,
         state,
         request.ticks(),
-        OperationIds.isExplicitCreation(request.startId()) && CreatingMethods.existIn(bean.type()),
+        OperationIds.isExplicitCreation(request.startId()) && bean.entity().isPresent(),
         request.usedUntil());
   }
 

@@ -235,7 +235,7 @@ public final class DueWakeup {
           .beansOf(child, entry)
           .filter(bean -> nextTicks(bean, entry).findAny().isPresent())
           .findFirst()
-          .ifPresent(bean -> children.begin(child, bean.type()::equals));
+          .ifPresent(bean -> children.begin(child, bean.type()::equals, false));
       return CompletableFuture.completedFuture(
           false); // the outcome is not known, so it is checked again
     }

@@ -89,13 +89,14 @@ public final class OnDemandChildren {
    * Starts a child on demand without blocking; returns whether it is starting or already was.
    *
    * @param called whether a bean of that class has the called method
+   * @param inUnit whether the call has joined a unit of work, with which a new entity must commit
    */
-  public boolean begin(String child, Predicate<Class<?>> called) {
+  public boolean begin(String child, Predicate<Class<?>> called, boolean inUnit) {
     if (segments
         .openFor(child)
         .filter(segment -> segment.evicted().isUnresolved(child))
         .isPresent()) {
-      lookUp(child, called);
+      lookUp(child, called, inUnit);
       return true;
     } else if (passivatedSpec(child).isPresent()) {
       if (mayTry(child)) {
@@ -109,28 +110,28 @@ public final class OnDemandChildren {
         candidates(child).filter(bean -> called.test(bean.type())).toList();
     if (fitting.size() == 1 && mayTry(child)) {
       if (segments.isOpenHomeOf(child)) {
-        startHere(child, fitting.get(0));
+        startHere(child, fitting.get(0), inUnit);
       } else {
-        blockingExecutor.execute(() -> start(child, fitting.get(0)));
+        blockingExecutor.execute(() -> start(child, fitting.get(0), inUnit));
       }
     }
     return fitting.size() == 1 || segments.mayActivate(child); // another call may have activated it
   }
 
   /** Loads a name that may be evicted, and continues without waiting for the caller's retry. */
-  private void lookUp(String child, Predicate<Class<?>> called) {
+  private void lookUp(String child, Predicate<Class<?>> called, boolean inUnit) {
     if (loading.add(child)) {
       var unused = segments
           .load(child)
-          .thenRun(() -> beginLoaded(child, called))
+          .thenRun(() -> beginLoaded(child, called, inUnit))
           .whenComplete((done, failure) -> loading.remove(child));
     }
   }
 
-  private void beginLoaded(String child, Predicate<Class<?>> called) {
+  private void beginLoaded(String child, Predicate<Class<?>> called, boolean inUnit) {
     if (segments.lacks(child)
         && !(passivatedBean(child).map(bean -> called.test(bean.type())).orElse(true)
-            && begin(child, called))) {
+            && begin(child, called, inUnit))) {
       blockingExecutor.execute(() -> waitingCalls.accept(child));
     }
   }
@@ -172,12 +173,12 @@ public final class OnDemandChildren {
   }
 
   /** The holder decides at once. Waiting calls repeat a start that it cannot settle. */
-  private void startHere(String child, SupervisedBean bean) {
+  private void startHere(String child, SupervisedBean bean, boolean inUnit) {
     StartOrder order = new StartOrder(
-        child, newStartId(bean), ChildSpecConverter.declared(bean).encoded());
+        child, newStartId(bean, inUnit), ChildSpecConverter.declared(bean).encoded());
     var unused = segments.start(order).thenAccept(reply -> {
       if (reply.kind() == Kind.CONFLICT) {
-        blockingExecutor.execute(() -> start(child, bean)); // which reports the reason
+        blockingExecutor.execute(() -> start(child, bean, inUnit)); // which reports the reason
       } else {
         inFlight.remove(child);
       }
@@ -185,10 +186,11 @@ public final class OnDemandChildren {
   }
 
   /** Asks the registrar, for a name that was placed elsewhere or whose holder lacks the bean. */
-  private void start(String child, SupervisedBean bean) {
+  private void start(String child, SupervisedBean bean, boolean inUnit) {
     try {
       var unused = operations
-          .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), newStartId(bean))
+          .startInCurrentSegment(
+              ChildSpec.of(bean.type()).named(child).build(), newStartId(bean, inUnit))
           .whenComplete((result, failure) -> {
             if (failure != null) {
               OperationLog.LOG.notStartedOnDemand(
@@ -209,8 +211,8 @@ public final class OnDemandChildren {
     }
   }
 
-  private static UUID newStartId(SupervisedBean bean) {
-    return CreatingMethods.existIn(bean.type())
+  private static UUID newStartId(SupervisedBean bean, boolean inUnit) {
+    return CreatingMethods.existIn(bean.type()) || (inUnit && bean.entity().isPresent())
         ? OperationIds.explicitCreation(UUID.randomUUID())
         : OperationIds.firstCall(UUID.randomUUID());
   }

@@ -152,7 +152,11 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       return switch (segment.existence(child)) {
         case ALIVE -> deferred.ofWanted(present).orElseGet(atOnce);
         case ENDING -> deferred.ofEnding(present).orElseGet(atOnce);
-        case ABSENT, CREATING -> Reply.of(Kind.ABSENT).now();
+        case ABSENT -> Reply.of(Kind.ABSENT).now();
+        case CREATING ->
+          present.activation().mayBeInUnit()
+              ? Reply.unsettled()
+              : Reply.of(Kind.ABSENT).now();
         case EXPIRED -> Reply.unsettled();
         case UNAVAILABLE -> // only its record tells what the reply is, but it may never be read
           present.activation().isRunning()

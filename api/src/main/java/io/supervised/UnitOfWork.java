@@ -1,0 +1,49 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.METHOD;
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import jakarta.interceptor.InterceptorBinding;
+import java.lang.annotation.Documented;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Makes a method and all the calls that it makes to entities commit together, or not at all.
+ *
+ * <pre>
+ * &#64;UnitOfWork
+ * public void transfer(&#64;IdempotencyKey String key, String to, long cents) {
+ *   add(-cents);
+ *   accounts.get(to).add(cents);
+ * }</pre>
+ *
+ * <p>The method belongs to a {@link SupervisedEntity} or to an ordinary CDI bean. Its blocking calls to entities join the unit, and so do the calls that those make. Units are strictly
+ * serializable with each other and with ordinary calls. The states, reminders, messages and events of all entities commit with the unit, as does the creation of a called entity. The
+ * caller gets the result when all entities have applied the unit.
+ *
+ * <p>An exception of the method rolls everything back, and reaches the caller unchanged. So does an exception of any joined call, even if the method catches it. A {@link
+ * NotExecutedException} means that the unit has had no effect. After an {@link OutcomeUnknownException}, it has taken effect completely or not at all; an {@link IdempotencyKey} makes
+ * it safe to repeat.
+ *
+ * <p>A unit that conflicts with another one, or loses a node, is rolled back and repeated until its {@link Deadline}. <strong>The method can therefore run several times</strong>, and
+ * should have no effect outside entities.
+ *
+ * <p>A unit refuses asynchronous and one-way calls, watches, calls to children that are no entities, and operations on other children, such as their deletion. Queries, {@link
+ * Entities#read} and {@link Entities#ifExists} are allowed, but take no lock and do not see the changes of the unit. With {@code @Transactional} and {@link TransactionalState}, the
+ * rows that the annotated method of an entity writes commit with the unit. No other transaction takes part.
+ *
+ * <p>As with any interceptor binding, a call that a bean makes to its own method begins no unit. On a type, the annotation applies to all methods.
+ */
+@InterceptorBinding
+@Documented
+@Inherited
+@Retention(RUNTIME)
+@Target({TYPE, METHOD})
+public @interface UnitOfWork {
+
+  /** The maximum number of entities that one unit can call. A unit that calls more is rolled back. */
+  int MAX_ENTITIES = 1_000;
+}

@@ -1,0 +1,63 @@
+package io.supervised.cdi.transaction;
+
+import io.supervised.UnitOfWork;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.unit.UnitLog;
+import io.supervised.engine.child.unit.UnitScope;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import java.io.Serializable;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Begins the units of work of ordinary beans; the engine begins those of entities. It runs outside the application's interceptors, which each attempt repeats. */
+@UnitOfWork
+@Interceptor
+@Priority(Interceptor.Priority.LIBRARY_BEFORE)
+public class UnitInterceptor implements Serializable {
+
+  private static final long serialVersionUID = 1L;
+
+  @SuppressWarnings("serial") // the container's own beans can be passivated
+  private final BeanManager container;
+
+  private transient volatile @Nullable ClusterSupervisor supervisor;
+
+  @Inject
+  public UnitInterceptor(BeanManager container) {
+    this.container = container;
+  }
+
+  @AroundInvoke
+  public @Nullable Object run(InvocationContext invocation) throws Exception {
+    Method method = invocation.getMethod();
+    Class<?> bean = invocation.getTarget().getClass();
+    if (UnitScope.current() != null) {
+      return invocation.proceed();
+    } else if (!isEntity(bean)) {
+      return supervisor().runUnit(bean, method, invocation::proceed);
+    } else if (method.isAnnotationPresent(UnitOfWork.class)) {
+      throw UnitLog.LOG.selfInvocation(method.getName());
+    }
+    return invocation.proceed(); // a snapshot or a callback of an annotated type
+  }
+
+  /** The class of a target may be the container's subclass. */
+  private static boolean isEntity(@Nullable Class<?> type) {
+    return type != null && (EntityType.of(type).isPresent() || isEntity(type.getSuperclass()));
+  }
+
+  private ClusterSupervisor supervisor() {
+    ClusterSupervisor found = supervisor;
+    if (found == null) {
+      found = container.createInstance().select(ClusterSupervisor.class).get();
+      supervisor = found;
+    }
+    return found;
+  }
+}

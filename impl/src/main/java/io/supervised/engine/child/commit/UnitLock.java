@@ -1,0 +1,79 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.UnitFacts.Intent;
+import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.codec.snapshot.Snapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The hold of a unit of work on the record of a participant. The checkpoint has the changes of the unit meanwhile, so it is written only as the intent of the earlier record.
+ * Thread-safe.
+ */
+public final class UnitLock {
+
+  private final UnitId id;
+  private final boolean creates;
+
+  /** The record before the unit. */
+  private final Snapshot before;
+
+  /** The intent that an earlier activation has written; null if the unit began in this one. */
+  private final @Nullable Intent inherited;
+
+  private volatile boolean votes = true;
+
+  UnitLock(UnitId id, boolean creates, Snapshot before, @Nullable Intent inherited) {
+    this.id = id;
+    this.creates = creates;
+    this.before = before;
+    this.inherited = inherited;
+  }
+
+  public UnitId id() {
+    return id;
+  }
+
+  /** Whether the entity exists only if the unit commits. */
+  public boolean creates() {
+    return creates;
+  }
+
+  /** Whether the instance lacks the changes of the unit, and so cannot continue it. */
+  public boolean isInherited() {
+    return inherited != null;
+  }
+
+  /** Writes no intent from now on, because the unit has failed or this entity decides it. */
+  public void abstain() {
+    votes = false;
+  }
+
+  /** The record to replicate for a checkpoint; null if the entity must not have one. */
+  @Nullable
+  Snapshot recordFor(Snapshot checkpoint, WorkingLedger ledgers) {
+    if (!votes) {
+      return creates ? null : before;
+    }
+    Intent intent = inherited != null
+        ? inherited
+        : new Intent(
+            id,
+            creates,
+            !creates && checkpoint.hasSameContent(before) ? Snapshot.NONE : checkpoint);
+    Ledger committed = creates ? Ledger.remainderOf(before) : ledgers.read(before);
+    return ledgers.write(
+        committed.withUnits(units -> units.withIntent(intent)),
+        creates ? before.emptied() : before);
+  }
+
+  /** The record with which the entity continues. */
+  Snapshot recordAfter(boolean commit, Snapshot checkpoint) {
+    if (inherited == null) {
+      return commit ? checkpoint : before;
+    }
+    return commit && !inherited.next().isNone()
+        ? inherited.next().withLineage(checkpoint.lineageRound())
+        : checkpoint;
+  }
+}

@@ -1,0 +1,164 @@
+package io.supervised.engine.child.unit;
+
+import io.supervised.OutcomeUnknownException;
+import io.supervised.UnitOfWork;
+import io.supervised.engine.child.commit.CallCommit;
+import io.supervised.engine.child.ledger.JoinedCall;
+import io.supervised.engine.child.ledger.UnitId;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One method's view of an attempt of a unit of work: the entities that it has called, directly or not, and whether it can still commit. Bound to the method's thread. Thread-safe. */
+public final class UnitScope {
+
+  /** The coordinator of an ordinary bean's unit until its first call. */
+  static final String NO_COORDINATOR = "";
+
+  private static final ThreadLocal<@Nullable UnitScope> CURRENT = new ThreadLocal<>();
+
+  /** By {@link System#nanoTime}. */
+  private final long deadline;
+
+  private final Set<String> entities = new LinkedHashSet<>();
+  private UnitId id;
+  private @Nullable Throwable failure;
+  private boolean sealed;
+
+  UnitScope(UnitId id, long deadline) {
+    this.id = id;
+    this.deadline = deadline;
+  }
+
+  /** Null unless this thread runs a method in a unit. */
+  public static @Nullable UnitScope current() {
+    return CURRENT.get();
+  }
+
+  /** Throws, and makes the unit fail, if this thread runs a method in a unit. */
+  public static void exclude(Supplier<String> what) {
+    UnitScope scope = current();
+    if (scope != null) {
+      throw scope.failed(UnitLog.LOG.cannotInclude(what.get()));
+    }
+  }
+
+  synchronized UnitId id() {
+    return id;
+  }
+
+  /** Runs the method. A conflict takes precedence over any exception that the method has made of it. */
+  @Nullable
+  Object run(CallCommit.Invocation method)
+      throws IllegalAccessException, InvocationTargetException {
+    UnitScope outer = CURRENT.get(); // a local caller can be another entity on the same thread
+    CURRENT.set(this);
+    try {
+      Object result = method.invoke();
+      throwIfFailed();
+      return result;
+    } catch (InvocationTargetException thrown) {
+      if (thrown.getTargetException() instanceof Exception
+          && failure() instanceof UnitConflictException conflict) {
+        throw conflict;
+      }
+      throw thrown;
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  private synchronized @Nullable Throwable failure() {
+    return failure;
+  }
+
+  private void throwIfFailed() {
+    Throwable first = failure();
+    if (first instanceof RuntimeException unchecked) {
+      throw unchecked;
+    } else if (first != null) {
+      throw UnitLog.LOG.rolledBack(first.getClass().getName(), first);
+    }
+  }
+
+  /** Records a call before it is sent, so that the entity learns of an abort even if the reply is lost. */
+  public synchronized JoinedCall join(String entity) {
+    if (sealed) {
+      throw UnitLog.LOG.cannotInclude("a call to child '" + entity + "' after its commit");
+    }
+    failIfOverdue();
+    throwIfFailed();
+    boolean opens = id.coordinator().equals(NO_COORDINATOR);
+    if (opens) {
+      id = id.coordinatedBy(entity);
+    }
+    add(entity);
+    return new JoinedCall(
+        id, opens, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()) + 1);
+  }
+
+  private void add(String entity) {
+    if (entities.add(entity) && entities.size() > UnitOfWork.MAX_ENTITIES) {
+      throw UnitLog.LOG.tooManyEntities(UnitOfWork.MAX_ENTITIES);
+    }
+  }
+
+  /** The wire format of a successful joined call: an {@code ArrayList} of its result and the entities that it has called. */
+  synchronized Object vote(@Nullable Object result) {
+    List<@Nullable Object> vote = new ArrayList<>(1 + entities.size());
+    vote.add(result);
+    vote.addAll(entities);
+    return vote;
+  }
+
+  /** Reads the {@link #vote} of a call that this method has made, and returns its result. */
+  public synchronized @Nullable Object count(Object vote) {
+    List<?> parts = (List<?>) vote;
+    parts.subList(1, parts.size()).forEach(entity -> add((String) entity));
+    return parts.get(0);
+  }
+
+  /** Records the failure of a joined call, and returns what the method gets. An unknown outcome is none of the unit's, which is rolled back anyway. */
+  public Throwable callFailed(Throwable thrown) {
+    return failed(
+        thrown instanceof OutcomeUnknownException
+            ? new UnitConflictException(
+                UnitLog.LOG.interrupted(String.valueOf(thrown.getMessage())))
+            : thrown);
+  }
+
+  synchronized <T extends Throwable> T failed(T thrown) {
+    if (failure == null && !sealed) {
+      failure = thrown;
+    }
+    return thrown;
+  }
+
+  /** Returns whether the attempt can no longer commit. A method that hangs must not keep its entities locked. */
+  synchronized boolean failIfOverdue() {
+    if (System.nanoTime() - deadline >= 0) {
+      var unused =
+          failed(new UnitConflictException(UnitLog.LOG.interrupted("its deadline has passed")));
+    }
+    return failure != null;
+  }
+
+  /** Ends the calls of the attempt, which can no longer fail here. Throws if it has failed. */
+  synchronized void seal() {
+    throwIfFailed();
+    sealed = true;
+  }
+
+  synchronized boolean isSealed() {
+    return sealed;
+  }
+
+  synchronized List<String> entities() {
+    return List.copyOf(entities);
+  }
+}
