@@ -86,6 +86,15 @@ public final class EntityLife {
     return !used && hasNoWork() ? EntityRecord.IDLE : EntityRecord.RETAINED;
   }
 
+  /** False if the record has been read, and has neither an intent nor a decision of a unit of work. */
+  public boolean mayBeInUnit() {
+    StateKeeper keeper = commits.keeper();
+    return keeper != null
+        && (!keeper.isLoaded()
+            || commits.isLocked()
+            || !keeper.ledger().get().units().isEmpty());
+  }
+
   /** Such an entity answers no call, so a caller had better wait for its end. The wait is short, because a receiver may be the one that asks. */
   private boolean isAboutToEnd() {
     if (!child.replicatedLedger().terminating()) {
@@ -128,6 +137,7 @@ public final class EntityLife {
   /** As for a passivated entity, a pending delivery or a missed cron tick comes before the expiry. */
   private boolean hasNoWork() {
     return child.currentLedger().work().isNone()
+        && !commits.isLocked()
         && child.bean().crons().isEmpty()
         && !child.holdsResources();
   }
@@ -242,6 +252,11 @@ public final class EntityLife {
             .isPresent();
   }
 
+  /** Whether a call of a unit of work has to wait. Its intent would replace the predecessor's record, and an abort would then delete the outbox. */
+  public boolean waitsForSuccession(Delivery call) {
+    return creation.isPending() && call.joins() != null && child.plan().state().isSuccessor();
+  }
+
   /**
    * Whether a call to a terminating child is to be sent again. It fails instead if the outbox is stuck and no successor can take over, because two
    * terminating children may wait for each other. Called in the child's turn, unless the call is concurrent.
@@ -266,6 +281,7 @@ public final class EntityLife {
     boolean isMessage = call.identity() instanceof CallIdentity.Sequenced;
     if (child.bean().entity().isEmpty()
         || call.isConcurrent()
+        || call.joins() != null
         || !(stalled || (isMessage && !cancellable))) {
       return false;
     } else if (!call.mayCreate()) {
@@ -279,7 +295,7 @@ public final class EntityLife {
         && child.hasRunPermit()
         && !child.isStoreRefusing()) {
       Snapshot next = child.ledger().ofSuccessor(ledger).replaceIn(last.emptied());
-      if (!child.plan().existsByState()) {
+      if (!child.plan().existsByState() || !CreatingMethods.existIn(child.bean().type())) {
         var unused = new StateOperations(child, keeper).replace(last, next);
       } else if (child.replicatedLedger().terminating() && !keeper.isFrozen()) {
         keeper.discard();

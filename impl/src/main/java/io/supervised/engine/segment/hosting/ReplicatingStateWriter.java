@@ -133,6 +133,11 @@ final class ReplicatingStateWriter implements StateWriter {
   }
 
   @Override
+  public boolean isSuccessor() {
+    return request.succession() != null;
+  }
+
+  @Override
   public void offerToSuccessor(Snapshot last, Snapshot next) {
     decisions.execute(
         () -> request.activation().offer(request.token(), new Succession(last, next)));
