@@ -102,7 +102,7 @@ final class LifeSimulation {
         throw new AssertionError("the simulation does not come to rest");
       }
     }
-    if (holder.isWanted() && !holder.isActive()) {
+    if (holder.isWanted() && !holder.isActive() && !holder.isGivenUp()) {
       violations.add("an entity exists and does not run");
     }
   }

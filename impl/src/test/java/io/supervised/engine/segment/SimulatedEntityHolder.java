@@ -74,6 +74,11 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
     return entry != null && entry.shouldRun();
   }
 
+  /** Failed starts can exhaust the restart limit, because time stands still. */
+  boolean isGivenUp() {
+    return requireNonNull(supervisor.known(CHILD)).isGivenUp();
+  }
+
   boolean isActive() {
     return running != null && running.active && !running.stopping;
   }
