@@ -7,6 +7,7 @@ import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.OperatorEndpoint;
+import io.supervised.engine.admin.operator.WriteRecorder;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
@@ -82,6 +83,11 @@ final class MaintenanceWiring {
         parts.configuration.cluster().store(),
         () -> parts.calls.router().counts(),
         parts.lifecycle::problems,
+        new WriteRecorder(
+            parts.registry.committer(),
+            parts.segments,
+            parts.loop::stateNow,
+            parts.configuration.calls().maxBytes()),
         parts.threads.callbacks());
   }
 

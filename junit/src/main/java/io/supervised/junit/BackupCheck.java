@@ -24,6 +24,7 @@ import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.placement.UnclaimedStates;
 import io.supervised.spi.ValueAdapter;
@@ -221,7 +222,8 @@ public final class BackupCheck {
       Optional<String> recorded = UnclaimedStates.beanOf(child.readEntry());
       recorded.ifPresent(bean -> beanOfChild.put(child.name(), bean));
       Snapshot record = child.readState().map(DesiredState.SavedState::state).orElse(Snapshot.NONE);
-      if (record.isNone()) {
+      if (record.isNone()
+          || child.readState().orElseThrow().startId().equals(OperationIds.REMAINDER)) {
         return;
       }
       Snapshot state = Ledger.strip(record);

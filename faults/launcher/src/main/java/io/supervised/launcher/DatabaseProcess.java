@@ -161,6 +161,12 @@ public class DatabaseProcess implements AutoCloseable {
         .runChecked();
   }
 
+  /** Runs a client program of PostgreSQL, such as {@code pg_dump}, against this server. */
+  public final void runClient(String program, Object... arguments) {
+    command(kind.program(program), "-h", address, "-p", port, "-U", "test", List.of(arguments))
+        .runChecked();
+  }
+
   /** Crashes the server, and starts its last {@link #copy} at the same address. */
   public final void switchToCopy() {
     stop(true);

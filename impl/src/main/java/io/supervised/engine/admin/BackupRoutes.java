@@ -11,6 +11,7 @@ import io.supervised.engine.admin.http.Warning;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The routes for backup and restore. A backup contains all states, so reading one requires the token. */
 public final class BackupRoutes {
@@ -19,16 +20,38 @@ public final class BackupRoutes {
 
   public static void addTo(AdminRouteTable routes, BackupContext node) {
     ClusterRestore restores = new ClusterRestore(node);
+    Map<Thread, Integer> backups = new ConcurrentHashMap<>();
+    routes.get("/api/backup", Permission.TOKEN, request -> backup(node, backups));
     routes.get(
-        "/api/backup",
-        Permission.TOKEN,
+        "/api/backup/progress",
+        Permission.READ,
         request ->
-            Response.stream("application/octet-stream", ClusterBackup.prepare(node)::writeTo));
+            progress(backups.values().stream().mapToInt(percent -> percent).min()));
     routes.post(
         "/api/restore",
         request -> result(restores.restore(request.body(), request.isSet("replace"))),
         "replace");
     routes.get("/api/restore", Permission.READ, request -> progress(restores.progress()));
+  }
+
+  /** {@code running} has the percentage of each backup, by the thread of its request. */
+  private static Response backup(BackupContext node, Map<Thread, Integer> running) {
+    Thread request = Thread.currentThread();
+    try {
+      running.put(request, 0);
+      ClusterBackup backup =
+          ClusterBackup.prepare(node, percent -> running.replace(request, percent));
+      return Response.stream("application/octet-stream", out -> {
+        try {
+          running.put(request, 0);
+          backup.writeTo(out);
+        } finally {
+          running.remove(request);
+        }
+      });
+    } finally {
+      running.remove(request);
+    }
   }
 
   private static Response result(RestoreResult result) {

@@ -10,6 +10,7 @@ import io.supervised.engine.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,10 @@ public interface NodeOperator {
 
   /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */
   CompletionStage<List<String>> saveStates();
+
+  /** Takes a step of the recording of this node's writes for a backup, if the node is in that epoch. From format level 5. */
+  CompletionStage<RecordedWrites> recordWrites(
+      UUID recording, String epoch, RecordedWrites.Step step);
 
   /** Whether an observer of a durable event of this child runs on this node. From format level 5. */
   CompletionStage<Boolean> isObserving(String child);

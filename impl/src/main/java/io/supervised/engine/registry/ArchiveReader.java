@@ -15,8 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,18 @@ public final class ArchiveReader {
   List<Map<String, byte[]>> entriesFrom(
       int first, Collection<String> beans, String prefix, int children) {
     return query(() -> archive.entriesFrom(first, beans, prefix, children));
+  }
+
+  /** As {@link EntryArchive#forEach}, for the keys that the archive {@linkplain #covers covers}. */
+  public void forEach(LongConsumer count, BiConsumer<String, byte[]> action) {
+    query(() -> {
+      archive.forEach(count, (key, row) -> {
+        if (covers(key)) {
+          action.accept(key, row);
+        }
+      });
+      return true;
+    });
   }
 
   /** As {@link EntryArchive#forEachDue}; visits nothing until the archive is indexed. */

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -77,6 +78,15 @@ public final class ChildRegistry implements AutoCloseable {
     if (!entry.isUnreadable()) {
       committer.commitThroughGrid(child, entry);
     }
+  }
+
+  /** Writes a holder's entry to the {@link #archive} alone, as {@link EntryArchive#insert} does. */
+  public CompletionStage<Boolean> putInArchive(String key, ChildEntry entry) {
+    committer.announce(key, entry);
+    return requireNonNull(map, "not open")
+        .archive()
+        .orElseThrow()
+        .insert(key, EntryCodec.of(entry));
   }
 
   /** Commits the writes of a segment's holder. */
@@ -154,14 +164,8 @@ public final class ChildRegistry implements AutoCloseable {
    * @param keyOf gives the key of a name in that segment
    */
   public TombstoneHorizon horizon(UnaryOperator<String> keyOf) {
-    return horizonAt(keyOf.apply(TombstoneHorizon.NAME))
-        .and(horizonAt(keyOf.apply(TombstoneHorizon.RESIDENT_NAME)));
-  }
-
-  private TombstoneHorizon horizonAt(String key) {
-    return read(RegistryKey.stateOf(key), Consistency.CACHED)
-        .map(TombstoneHorizon::of)
-        .orElse(TombstoneHorizon.NONE);
+    return TombstoneHorizon.read(
+        name -> read(RegistryKey.stateOf(keyOf.apply(name)), Consistency.CACHED));
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.core.member.GridView;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,18 @@ import org.jspecify.annotations.Nullable;
 public final class Committer implements AutoCloseable {
 
   private final GridWriter grid;
+  private final List<Observer> observers = new CopyOnWriteArrayList<>();
   private volatile @Nullable Destination destination;
+
+  /** Follows the writes of this node's segments, for a backup. Must not block. */
+  public interface Observer {
+
+    /** Precedes the write. */
+    void begun(String key, ChildEntry entry);
+
+    /** Returns true if the observer runs the acknowledgement of a write later. */
+    boolean holds(Runnable acknowledgement);
+  }
 
   private record Destination(CommitTargets targets, WriteListener listener) {}
 
@@ -52,6 +65,7 @@ public final class Committer implements AutoCloseable {
     if (entry.isUnreadable()) {
       return;
     }
+    announce(key, entry);
     Destination opened = destination;
     if (opened == null
         || !opened.targets().owners().covers(key)
@@ -66,6 +80,16 @@ public final class Committer implements AutoCloseable {
     } catch (RuntimeException | Error failure) {
       grid.retry(key, entry, failure);
     }
+  }
+
+  /** The present observers; modifiable. */
+  public List<Observer> observers() {
+    return observers;
+  }
+
+  /** Tells the observers of a write. A holder calls this method itself only for a write that bypasses {@link #commit}. */
+  public void announce(String key, ChildEntry entry) {
+    observers.forEach(observer -> observer.begun(key, entry));
   }
 
   /** The number of attempts to write an entry through Infinispan so far. */
@@ -123,9 +147,19 @@ public final class Committer implements AutoCloseable {
             .confirm(
                 key,
                 frame,
-                () -> orRetry(() -> to.listener().written(key, entry.written(), before, after)),
-                () -> orRetry(() -> to.listener().notStored(key, entry.written(), before, after)));
+                () -> acknowledge(() -> to.listener().written(key, entry.written(), before, after)),
+                () -> acknowledge(
+                    () -> to.listener().notStored(key, entry.written(), before, after)));
       });
+    }
+
+    private void acknowledge(Runnable outcome) {
+      for (Observer observer : observers) {
+        if (observer.holds(() -> acknowledge(outcome))) {
+          return;
+        }
+      }
+      orRetry(outcome);
     }
 
     private void orRetry(Runnable step) {

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.LongConsumer;
 
 /**
  * The table of a strict database store, as the home of the entries that the data grid does not hold: passivated children that are not placed,
@@ -27,8 +29,21 @@ public interface EntryArchive {
   /** The stored entries of those keys that have one. */
   Map<String, byte[]> read(Collection<String> keys);
 
+  /**
+   * Visits all rows with one statement, on a connection and a thread of its own. A row that does not change meanwhile is never missing.
+   *
+   * @param count receives the approximate number of rows first
+   */
+  void forEach(LongConsumer count, BiConsumer<String, byte[]> action);
+
   /** Runs a task on the thread that queries for {@link #read}, which saves its reads two thread switches. Other reads wait for the task. */
   void onLookupThread(Runnable task);
+
+  /**
+   * Writes an entry that the data grid does not get. Completes with whether the row is at least as new; its loss then makes the queries fail. After
+   * false, the entry may still be written later. Never blocks.
+   */
+  CompletionStage<Boolean> insert(String key, byte[] entry);
 
   /** Removes a row unless it is newer than the entry. Completes once it is removed, or once the store fails; it is then removed later. */
   CompletionStage<Void> remove(String key, byte[] entry);

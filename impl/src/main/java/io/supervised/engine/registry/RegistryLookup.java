@@ -48,6 +48,17 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
         : "\u0005page:" + UUID.nameUUIDFromBytes(child.getBytes(UTF_8)) + ":" + page;
   }
 
+  /** A hash that is the same for the entries, states and pages of a child, in whichever segment. */
+  public static int childHash(String key) {
+    String name = RegistryKey.name(RegistryKey.childOf(key));
+    if (RegistryKey.isPage(key)) {
+      return UUID.fromString(name.split(":", -1)[1]).hashCode();
+    }
+    int page = name.indexOf('\u0005', 1);
+    return UUID.nameUUIDFromBytes((page < 0 ? name : name.substring(0, page)).getBytes(UTF_8))
+        .hashCode();
+  }
+
   /** The content of such a page; no bytes if there is none. */
   public byte[] page(int segment, String child, String page) {
     return registry

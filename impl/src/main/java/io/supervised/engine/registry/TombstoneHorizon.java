@@ -83,6 +83,19 @@ public record TombstoneHorizon(Version until, Version passivatedUntil) {
     return new TombstoneHorizon(entry.decided());
   }
 
+  /**
+   * The horizon of a segment.
+   *
+   * @param states reads the state of a name in that segment
+   */
+  public static TombstoneHorizon read(Function<String, Optional<ChildEntry>> states) {
+    return states
+        .apply(NAME)
+        .map(TombstoneHorizon::of)
+        .orElse(NONE)
+        .and(states.apply(RESIDENT_NAME).map(TombstoneHorizon::of).orElse(NONE));
+  }
+
   /** Combines this horizon with the one under {@link #RESIDENT_NAME}. */
   TombstoneHorizon and(TombstoneHorizon resident) {
     return resident.until.compareTo(until) > 0

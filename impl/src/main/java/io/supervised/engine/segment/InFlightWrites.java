@@ -5,6 +5,7 @@ import io.supervised.engine.registry.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /**
  * The latest unacknowledged write for each name. The acknowledgement of a version settles all earlier writes of that
@@ -32,6 +33,10 @@ public final class InFlightWrites {
     if (isSettledBy(name, version)) {
       latest.remove(name);
     }
+  }
+
+  public void forEach(BiConsumer<String, ChildEntry> action) {
+    latest.forEach(action);
   }
 
   public void clear() {

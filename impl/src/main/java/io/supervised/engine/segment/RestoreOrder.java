@@ -21,6 +21,11 @@ public record RestoreOrder(
     return entry.isPassivated() || !entry.desired().startId().equals(DesiredState.NO_OPERATION);
   }
 
+  /** Whether the entry is the tombstone of a child that the application started. A backup has it only for the receipts of that child. */
+  public static boolean isTemporaryTombstone(ChildEntry entry) {
+    return entry.isTemporary() && !isOccupied(entry);
+  }
+
   /** Whether the entry descends from one that the given restore wrote. */
   public static boolean isRestored(ChildEntry entry, UUID restore) {
     return entry.history().moveHistory().lastOperation().equals(restore);

@@ -86,6 +86,19 @@ public interface SegmentStorage {
     return false;
   }
 
+  /** Whether the archive may have the only copy of a passivated child at present. */
+  default boolean mayArchive(String child) {
+    return false;
+  }
+
+  /**
+   * Writes the entry or the state of a passivated child to the archive alone, which requires {@link #mayArchive}. Completes on the thread of the
+   * segments with whether it is stored.
+   */
+  default CompletionStage<Boolean> archive(String child, ChildEntry entry) {
+    return CompletableFuture.completedStage(false);
+  }
+
   /** Whether the registry has the latest entry of a name, and no read that may return an older one is in flight. */
   default boolean isSettled(String name) {
     return false;

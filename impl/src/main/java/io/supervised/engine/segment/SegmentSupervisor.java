@@ -428,6 +428,11 @@ public final class SegmentSupervisor {
     return decide(name, controller -> controller.replyWhenReplicated(reply));
   }
 
+  /** Adopts the entry of a passivated child that was written to the archive alone. */
+  public void archived(String name, ChildEntry entry) {
+    names.learn(name, entry);
+  }
+
   /** Adopts a restored entry with the {@link #nextVersion}, and replies once all members have it. */
   public CompletionStage<Reply> importEntry(String name, ChildEntry entry) {
     names.learn(name, entry);

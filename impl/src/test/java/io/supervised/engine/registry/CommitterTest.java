@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.testing.TestTimeouts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,32 @@ class CommitterTest {
     storing.get(0).run();
 
     assertRepeatedAs(1);
+  }
+
+  @Test
+  void an_observer_sees_a_write_before_its_owners_and_can_hold_its_acknowledgement() {
+    List<String> begun = new ArrayList<>();
+    List<Runnable> held = new ArrayList<>();
+    committer.observers().add(new Committer.Observer() {
+      @Override
+      public void begun(String key, ChildEntry entry) {
+        begun.add(key + " after " + sent.size());
+      }
+
+      @Override
+      public boolean holds(Runnable acknowledgement) {
+        return held.isEmpty() && held.add(acknowledgement);
+      }
+    });
+
+    committer.commit("y", TestEntries.started(1, 2));
+    sent.get(1).ended(true);
+    storing.get(0).run();
+
+    assertThat(begun).containsExactly("y after 1");
+    assertThat(listener.written).isEmpty();
+    held.get(0).run();
+    assertThat(listener.written).hasSize(1);
   }
 
   private void assertRepeatedAs(int request) {

@@ -180,7 +180,8 @@ class RollingUpgradeTest {
             .untilAsserted(() -> assertThat(command(asked, report)).contains("\"silentNodes\":[]"));
       }
       assertThat(command(asked, "backup", logs.resolve("backup-" + asked).toString()))
-          .contains("\"warnings\":[]");
+          .contains("\"warnings\":[]")
+          .doesNotContain("\"consistency\":\"cluster\"");
     }
     assertThat(command(port + 1, "nodes"))
         .containsOnlyOnce("\"commit\":\"")

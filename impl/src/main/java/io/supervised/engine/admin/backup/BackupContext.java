@@ -1,9 +1,11 @@
 package io.supervised.engine.admin.backup;
 
+import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.health.NodeSurvey;
 import io.supervised.engine.operator.NodeOperator;
+import io.supervised.engine.operator.RecordedWrites;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
@@ -16,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,8 +64,15 @@ public record BackupContext(
   /** The names that hash to a segment of the data grid, wherever their children were placed. */
   List<String> namesIn(int segment) {
     return registry.listings().currentIn(segment).keySet().stream()
-        .filter(key -> RegistryKey.segment(key).isEmpty() && !key.equals(RegistryKey.GROUPS))
+        .filter(BackupContext::isName)
         .toList();
+  }
+
+  /** Whether a key is that of a name in the segment of its hash. */
+  static boolean isName(String key) {
+    return !RegistryKey.isState(key)
+        && RegistryKey.segment(key).isEmpty()
+        && !key.equals(RegistryKey.GROUPS);
   }
 
   /** Sends a command, and repeats it while its outcome is unknown or its reply is undecided. */
@@ -76,6 +87,19 @@ public record BackupContext(
   /** Asks a member to replicate the states of its children. Replies with names for which that failed. */
   CompletableFuture<List<String>> saveStates(String member) {
     return survey.ask(member, DEADLINE, node -> node.call(NodeOperator::saveStates));
+  }
+
+  CompletableFuture<RecordedWrites> recordWrites(
+      String member, UUID recording, String epoch, RecordedWrites.Step step) {
+    return survey.ask(
+        member,
+        DEADLINE,
+        node -> node.call(operator -> operator.recordWrites(recording, epoch, step)));
+  }
+
+  /** Gives the cluster time to recover before another attempt. */
+  void rest() {
+    LockSupport.parkNanos(Backoff.PERSISTENT.nanos());
   }
 
   /** Asks all members at once and waits. The reply of a member that fails or leaves is empty. */
@@ -103,7 +127,7 @@ public record BackupContext(
     return await(reply, () -> {});
   }
 
-  private <R> R await(CompletableFuture<R> reply, Runnable everySecond) {
+  <R> R await(CompletableFuture<R> reply, Runnable everySecond) {
     while (true) {
       try {
         return reply.get(1, TimeUnit.SECONDS);

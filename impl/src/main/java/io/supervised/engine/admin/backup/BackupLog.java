@@ -163,4 +163,28 @@ interface BackupLog extends BasicLogger {
       value =
           "Child '%s' was not restored, because the backup lacks the state that it had. Restore it from an earlier backup, or let it start empty")
   String savedWithoutState(String child);
+
+  @Message(
+      id = 7204,
+      value =
+          "No backup was taken, because the members kept changing, or node '%s' did not answer. Try again when the cluster is stable")
+  NotExecutedException membersChanged(String node);
+
+  @Message(
+      id = 7205,
+      value =
+          "No backup was taken, because the members did not all answer within a second in %d attempts. Try again under less load")
+  NotExecutedException noPause(int attempts);
+
+  @Message(
+      id = 7206,
+      value =
+          "No backup was taken, because the writes of node '%s' meanwhile exceeded an eighth of its heap. Try again under less load")
+  NotExecutedException tooManyWrites(String node);
+
+  @Message(
+      id = 7207,
+      value =
+          "No backup was taken, because the node could not buffer it in %s: %s. Check that java.io.tmpdir is writable and has room for the backup")
+  NotExecutedException imageNotBuffered(String directory, String reason);
 }

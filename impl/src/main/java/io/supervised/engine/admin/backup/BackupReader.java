@@ -29,7 +29,7 @@ public final class BackupReader {
 
   private BackupReader(InputStream source, int maxChildBytes) {
     this.maxChildBytes = maxChildBytes;
-    this.file = new DataInputStream(new BufferedInputStream(source));
+    this.file = new DataInputStream(new BufferedInputStream(source, BackupWriter.BUFFER_BYTES));
   }
 
   /**

@@ -11,16 +11,25 @@ import java.util.List;
  * @param round an upper bound for the rounds of all fencing tokens
  * @param constraints of the placement groups, in the order of their segments
  * @param warnings where the backup may lack acknowledged changes
+ * @param cut whether all children are of one moment, rather than each of its own
  */
-public record BackupTrailer(long round, List<String> constraints, List<String> warnings) {
+public record BackupTrailer(
+    long round, List<String> constraints, List<String> warnings, boolean cut) {
 
   void write(WireOutput out) {
     out.writeLong(round);
     out.writeAll(constraints, out::writeUTF);
     out.writeAll(warnings, out::writeUTF);
+    if (cut) { // earlier releases end here, and ignore the rest
+      out.writeBoolean(true);
+    }
   }
 
   static BackupTrailer read(WireInput in) throws IOException {
-    return new BackupTrailer(in.readLong(), in.readList(in::readUTF), in.readList(in::readUTF));
+    return new BackupTrailer(
+        in.readLong(),
+        in.readList(in::readUTF),
+        in.readList(in::readUTF),
+        in.remaining() > 0 && in.readBoolean());
   }
 }

@@ -25,12 +25,14 @@ final class BackupWriter {
   /** Ends a stream in place of the trailer, so no complete backup has it. */
   static final int FAILURE = 4;
 
+  static final int BUFFER_BYTES = 64 << 10;
+
   private final CRC32C checksum = new CRC32C();
   private final DataOutputStream file;
   private final CheckedOutputStream checked;
 
   BackupWriter(OutputStream target, BackupHeader header) throws IOException {
-    file = new DataOutputStream(new BufferedOutputStream(target));
+    file = new DataOutputStream(new BufferedOutputStream(target, BUFFER_BYTES));
     checked = new CheckedOutputStream(file, checksum);
     file.writeLong(MAGIC);
     file.writeInt(FORMAT);

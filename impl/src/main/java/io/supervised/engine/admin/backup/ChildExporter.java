@@ -23,45 +23,91 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Reads a child's entry and the state that belongs to it, while the cluster keeps writing both. Not thread-safe. */
+/** Reads a child's entry and the state that belongs to it, from an image or while the cluster keeps writing both. Not thread-safe. */
 final class ChildExporter {
 
   private static final int ATTEMPTS = 500;
 
-  private final RegistryLookup lookup;
+  private final RegistryLookup keys;
+  private final Source source;
   private final Consumer<String> warnings;
   private final Map<Integer, TombstoneHorizon> horizons = new HashMap<>();
 
+  /** The registry, or a copy of it. */
+  interface Source {
+
+    int segmentOf(String name);
+
+    TombstoneHorizon horizon(int segment);
+
+    /** Returns a placeholder for an entry in the format of a newer version. */
+    Optional<ChildEntry> read(String key, TombstoneHorizon horizon);
+
+    /** Whether two reads can see different moments. */
+    boolean changes();
+  }
+
+  private record Live(RegistryLookup lookup) implements Source {
+
+    @Override
+    public int segmentOf(String name) {
+      return lookup.segmentOf(name);
+    }
+
+    @Override
+    public TombstoneHorizon horizon(int segment) {
+      return lookup.horizon(segment);
+    }
+
+    @Override
+    public Optional<ChildEntry> read(String key, TombstoneHorizon horizon) {
+      return Optional.ofNullable(
+          lookup.registry().forHolder().current(List.of(key), horizon).get(key));
+    }
+
+    @Override
+    public boolean changes() {
+      return true;
+    }
+  }
+
   ChildExporter(RegistryLookup lookup, Consumer<String> warnings) {
-    this.lookup = lookup;
+    this(lookup, new Live(lookup), warnings);
+  }
+
+  ChildExporter(RegistryLookup keys, Source source, Consumer<String> warnings) {
+    this.keys = keys;
+    this.source = source;
     this.warnings = warnings;
   }
 
   /** Returns empty if a backup needs nothing of that name. */
   Optional<SavedChild> export(String name) {
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-      int segment = lookup.segmentOf(name);
-      String key = lookup.key(segment, name);
+      int segment = source.segmentOf(name);
+      String key = keys.key(segment, name);
       // read before the entry: live entries are rewritten before a horizon passes them
-      TombstoneHorizon horizon = horizons.computeIfAbsent(segment, lookup::horizon);
+      TombstoneHorizon horizon = horizons.computeIfAbsent(segment, source::horizon);
       ChildEntry entry = read(key, name, horizon).orElse(null);
-      if (entry == null
-          || horizon.hides(entry)
-          || (entry.isTemporary() && !RestoreOrder.isOccupied(entry))) {
+      if (entry == null || horizon.hides(entry)) {
         return Optional.empty();
       }
       if (!(entry.desired() instanceof DesiredState.Placed)) {
         Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name, horizon);
-        if (state.isEmpty() && entry.history().entity().hasState()) {
+        if (RestoreOrder.isTemporaryTombstone(entry)) {
+          return state
+              .flatMap(ChildExporter::remainderOf)
+              .flatMap(left -> saved(name, segment, entry, Optional.of(left)));
+        } else if (state.isEmpty() && entry.history().entity().hasState()) {
           warnings.accept(BackupLog.LOG.stateLost(name));
         }
-        if (state.isEmpty() || !isAhead(state.get(), entry)) {
-          Optional<ChildEntry> whole = state
-              .filter(kept -> belongsTo(kept, entry))
-              .map(kept -> withReceipts(name, segment, kept));
+        if (state.isEmpty() || !source.changes() || !isAhead(state.get(), entry)) {
+          Optional<ChildEntry> whole = state.flatMap(kept -> belongsTo(kept, entry)
+              ? Optional.of(withReceipts(name, segment, kept, horizon))
+              : remainderOf(kept));
           if (whole.filter(ChildExporter::lacksPage).isEmpty()) {
             return saved(name, segment, entry, whole);
-          } else if (attempt == ATTEMPTS) {
+          } else if (attempt == ATTEMPTS || !source.changes()) {
             warnings.accept(LedgerLog.LOG.pageNotSaved(name));
             return saved(name, segment, entry, whole);
           }
@@ -75,12 +121,30 @@ final class ChildExporter {
     throw BackupLog.LOG.unsettled(name);
   }
 
-  private ChildEntry withReceipts(String name, int segment, ChildEntry state) {
+  private ChildEntry withReceipts(
+      String name, int segment, ChildEntry state, TombstoneHorizon horizon) {
     UUID startId = state.desired().startId();
-    Snapshot whole =
-        ReceiptPage.inline(state.stateOf(startId), page -> lookup.page(segment, name, page));
+    Snapshot whole = ReceiptPage.inline(state.stateOf(startId), page -> {
+      String key = keys.key(segment, RegistryLookup.pageName(segment, name, page));
+      return read(RegistryKey.stateOf(key), name, horizon)
+          .flatMap(ChildEntry::savedState)
+          .map(DesiredState.SavedState::state)
+          .orElse(Snapshot.NONE)
+          .bytes();
+    });
+    return withRecord(state, startId, whole);
+  }
+
+  /** The receipts of a terminated child. Without them, its successor would apply a message again that its sender still has. */
+  private static Optional<ChildEntry> remainderOf(ChildEntry state) {
+    return Optional.of(Ledger.remainderOf(state.stateOf(state.desired().startId())))
+        .filter(left -> !left.isEmpty())
+        .map(left -> withRecord(state, OperationIds.REMAINDER, left.replaceIn(Snapshot.DROPPED)));
+  }
+
+  private static ChildEntry withRecord(ChildEntry state, UUID startId, Snapshot record) {
     return new ChildEntry(
-        new DesiredState.SavedState(startId, whole), state.decided(), state.written(), null);
+        new DesiredState.SavedState(startId, record), state.decided(), state.written(), null);
   }
 
   /** A busy child can replace the page of its reminders and messages after its record was read. */
@@ -89,8 +153,7 @@ final class ChildExporter {
   }
 
   private Optional<ChildEntry> read(String key, String name, TombstoneHorizon horizon) {
-    Optional<ChildEntry> entry = Optional.ofNullable(
-        lookup.registry().forHolder().current(List.of(key), horizon).get(key));
+    Optional<ChildEntry> entry = source.read(key, horizon);
     if (entry.filter(ChildEntry::isUnreadable).isPresent()) {
       throw BackupLog.LOG.unreadableEntry(name);
     }

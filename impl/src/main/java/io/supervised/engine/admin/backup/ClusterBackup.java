@@ -1,6 +1,8 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
@@ -10,74 +12,130 @@ import io.supervised.engine.registry.SavedChild;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
-/** Takes one backup of a running cluster, segment by segment, without pausing it. Not thread-safe. */
+/**
+ * Takes one backup of a running cluster: a {@link ClusterCut}, or one child after the other while a member cannot record its writes. Not
+ * thread-safe.
+ */
 public final class ClusterBackup {
 
+  private static final int LEVEL_OF_CUTS = 5;
+  private static final int ATTEMPTS = 5;
+
+  /** The share of the progress that precedes the output of a cut. */
+  private static final int CUT_PERCENT = 70;
+
   private final BackupContext node;
+  private final IntConsumer progress;
   private final NodeId incarnation;
   private final BackupHeader header;
-  private final List<String> warnings = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private @Nullable RegistryImage image;
 
-  private ClusterBackup(BackupContext node) {
+  private ClusterBackup(BackupContext node, IntConsumer progress) {
     this.node = node;
+    this.progress = progress;
     this.incarnation = node.requireQuorum().self().id();
     this.header =
         new BackupHeader(UUID.randomUUID(), node.cluster(), Instant.now(), node.segments());
   }
 
   /**
-   * Asks all running children to replicate their states, and waits for that.
+   * Asks all running children to replicate their states, and takes the cut. Starts over a few times if the members change meanwhile.
    *
-   * @throws io.supervised.NotExecutedException if this node has no quorum, or cannot read the store or the registry
+   * @param progress receives a percentage, also during {@link #writeTo}
+   * @throws io.supervised.NotExecutedException if this node has no quorum, cannot read the store or the registry, or finds no cut
    */
-  public static ClusterBackup prepare(BackupContext node) {
-    ClusterBackup backup = new ClusterBackup(node);
-    backup.requireReadable();
-    node.askMembers(node::saveStates)
-        .forEach((member, unsaved) -> backup.warnings.addAll(unsaved
-            .map(names -> names.stream().map(BackupLog.LOG::childNotSaved).toList())
-            .orElseGet(() -> List.of(BackupLog.LOG.nodeNotSaved(member)))));
-    ClusterRestore.problems(node.registry())
-        .forEach(problem -> backup.warnings.add(problem.message()));
-    return backup;
-  }
-
-  /** Finds the usual failures while the response can still have an error status. */
-  private void requireReadable() {
+  public static ClusterBackup prepare(BackupContext node, IntConsumer progress) {
     try {
-      var unused =
-          node.namesIn(node.registry().guard().lost().stream().findAny().orElse(0));
+      for (int attempt = 1; ; attempt++) {
+        ClusterBackup backup = new ClusterBackup(node, progress);
+        backup.saveStates();
+        if (backup.cut(attempt < ATTEMPTS)) {
+          return backup;
+        }
+        node.rest();
+      }
     } catch (StateUnavailableException unavailable) {
       throw BackupLog.LOG.unreadable(String.valueOf(unavailable.getMessage()));
     }
   }
 
+  private void saveStates() {
+    progress.accept(0);
+    // finds the usual failures before the members are asked
+    var unused = node.namesIn(node.registry().guard().lost().stream().findAny().orElse(0));
+    node.askMembers(node::saveStates)
+        .forEach((member, unsaved) -> warnings.addAll(unsaved
+            .map(names -> names.stream().map(BackupLog.LOG::childNotSaved).toList())
+            .orElseGet(() -> List.of(BackupLog.LOG.nodeNotSaved(member)))));
+    warnOfRestore();
+  }
+
+  private void warnOfRestore() {
+    ClusterRestore.problems(node.registry()).forEach(problem -> warnings.add(problem.message()));
+  }
+
+  /** Returns false if the backup must start over. */
+  private boolean cut(boolean mayStartOver) {
+    State state = node.requireQuorum();
+    if (state.members().stream().anyMatch(member -> FormatLevels.of(member) < LEVEL_OF_CUTS)) {
+      return true;
+    }
+    RegistryImage copy = new RegistryImage(node.lookup(), RegistryImage.BUFFER_BYTES);
+    ClusterCut cut =
+        new ClusterCut(node, state, copy, percent -> progress.accept(percent * CUT_PERCENT / 100));
+    try {
+      cut.take();
+      warnOfRestore();
+      image = copy;
+      return true;
+    } catch (RuntimeException failed) {
+      copy.close();
+      if (!mayStartOver || !cut.isDisturbed()) {
+        throw failed;
+      }
+      BackupLog.LOG.debug("the backup starts over", failed);
+      return false;
+    }
+  }
+
   /**
-   * Streams the backup, and records it as the cluster's last one. After any exception the output lacks its trailer, so that it fails
+   * Streams the backup, once, and records it as the cluster's last one. After any exception the output lacks its trailer, so that it fails
    * verification. It then ends with the reason, unless the output itself has failed.
    */
   public void writeTo(OutputStream out) throws IOException {
-    BackupWriter writer = new BackupWriter(out, header);
-    try {
-      writer.finish(writeChildren(writer));
-    } catch (RuntimeException failed) {
-      writer.abort(Objects.requireNonNullElseGet(failed.getMessage(), failed::toString));
-      throw failed;
+    try (RegistryImage cut = image) {
+      BackupWriter writer = new BackupWriter(out, header);
+      try {
+        writer.finish(writeChildren(writer, cut));
+      } catch (RuntimeException failed) {
+        writer.abort(Objects.requireNonNullElseGet(failed.getMessage(), failed::toString));
+        throw failed;
+      }
     }
     BackupMarker.record(node.registry(), header.taken());
   }
 
-  private BackupTrailer writeChildren(BackupWriter writer) throws IOException {
-    ChildExporter exporter = new ChildExporter(node.lookup(), warnings::add);
+  private BackupTrailer writeChildren(BackupWriter writer, @Nullable RegistryImage cut)
+      throws IOException {
+    ChildExporter exporter = cut == null
+        ? new ChildExporter(node.lookup(), warnings::add)
+        : new ChildExporter(node.lookup(), cut, warnings::add);
+    int parts = cut == null ? node.segments() : RegistryImage.PARTS;
+    int done = cut == null ? 0 : CUT_PERCENT;
     long round = header.taken().toEpochMilli(); // a cluster's rounds count from its start time
-    for (int segment = 0; segment < node.segments(); segment++) {
-      for (String name : node.namesIn(segment)) {
+    for (int part = 0; part < parts; part++) {
+      progress.accept(done + (100 - done) * part / parts);
+      for (String name : cut == null ? node.namesIn(part) : cut.load(part)) {
         Optional<SavedChild> child = exporter.export(name);
         if (child.isPresent()) {
           writer.write(child.get());
@@ -88,7 +146,7 @@ public final class ClusterBackup {
     if (!node.requireQuorum().self().id().equals(incarnation)) {
       throw BackupLog.LOG.noQuorum();
     }
-    return new BackupTrailer(round, constraints(), warnings);
+    return new BackupTrailer(round, constraints(), List.copyOf(warnings), cut != null);
   }
 
   private static long lastRound(ChildEntry entry) {

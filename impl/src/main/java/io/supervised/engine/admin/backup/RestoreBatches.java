@@ -22,19 +22,29 @@ import java.util.function.Consumer;
 final class RestoreBatches {
 
   private static final int MAX_COMMANDS = 100;
-  private static final int MAX_IN_FLIGHT = 8;
+  private static final int MAX_IN_FLIGHT = 64;
+
+  /** Bounds the commands that wait for their batch, and those in flight, each. */
+  private static final int MAX_BYTES = 16 << 20;
+
   private static final int OVERHEAD_BYTES = 400;
   private static final int BYTES_PER_CHAR = 3;
 
   private final BackupContext node;
   private final BiFunction<Registrar, List<RestoreOrder>, CompletionStage<List<Reply>>> step;
-  private final Deque<Batch> inFlight = new ArrayDeque<>();
-  private final Map<String, List<Item>> unsent = new LinkedHashMap<>();
-  private long bytes;
+  private final Deque<Sent> inFlight = new ArrayDeque<>();
+  private final Map<String, Batch> unsent = new LinkedHashMap<>();
+  private long unsentBytes;
+  private long sentBytes;
 
   private record Item(RestoreOrder command, Consumer<Kind> outcome) {}
 
-  private record Batch(List<Item> items, CompletableFuture<List<Reply>> replies) {}
+  private static final class Batch {
+    final List<Item> items = new ArrayList<>();
+    long bytes;
+  }
+
+  private record Sent(Batch batch, CompletableFuture<List<Reply>> replies) {}
 
   RestoreBatches(
       BackupContext node,
@@ -57,15 +67,19 @@ final class RestoreBatches {
    */
   void add(String registrar, RestoreOrder command, Consumer<Kind> outcome) {
     long size = size(command.child());
-    if (bytes + size > node.maxCallBytes() / 2) {
-      sendAll();
-    }
-    bytes += size;
-    List<Item> items = unsent.computeIfAbsent(registrar, first -> new ArrayList<>());
-    items.add(new Item(command, outcome));
-    if (items.size() == MAX_COMMANDS) {
+    Batch waiting = unsent.get(registrar);
+    if (waiting != null
+        && (waiting.items.size() == MAX_COMMANDS
+            || waiting.bytes + size > node.maxCallBytes() / 2)) {
       unsent.remove(registrar);
-      send(registrar, items);
+      send(registrar, waiting);
+    }
+    Batch batch = unsent.computeIfAbsent(registrar, first -> new Batch());
+    batch.items.add(new Item(command, outcome));
+    batch.bytes += size;
+    unsentBytes += size;
+    if (unsentBytes > MAX_BYTES) {
+      sendAll();
     }
   }
 
@@ -80,11 +94,12 @@ final class RestoreBatches {
     unsent.clear();
   }
 
-  private void send(String registrar, List<Item> items) {
-    List<RestoreOrder> commands = items.stream().map(Item::command).toList();
-    bytes -= commands.stream().mapToLong(command -> size(command.child())).sum();
-    inFlight.add(new Batch(
-        items,
+  private void send(String registrar, Batch batch) {
+    List<RestoreOrder> commands = batch.items.stream().map(Item::command).toList();
+    unsentBytes -= batch.bytes;
+    sentBytes += batch.bytes;
+    inFlight.add(new Sent(
+        batch,
         node.submit(
             registrar,
             holder -> step.apply(holder, commands),
@@ -93,10 +108,11 @@ final class RestoreBatches {
   }
 
   private void awaitReplies(int leftInFlight) {
-    while (inFlight.size() > leftInFlight) {
-      Batch oldest = inFlight.remove();
+    while (inFlight.size() > leftInFlight || sentBytes > MAX_BYTES) {
+      Sent oldest = inFlight.remove();
+      sentBytes -= oldest.batch().bytes;
       Iterator<Reply> replies = node.await(oldest.replies()).iterator();
-      oldest.items().forEach(item -> item.outcome().accept(replies.next().kind()));
+      oldest.batch().items.forEach(item -> item.outcome().accept(replies.next().kind()));
     }
   }
 }

@@ -4,6 +4,7 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildLocator;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
@@ -114,9 +115,11 @@ final class RestoreRun {
     String name = child.name();
     int from = node.lookup().segmentOf(name);
     int to = segments.destination(child);
-    Optional<ChildEntry> known = node.registry().locate(name).entry();
-    if (known.filter(entry -> mustStay(name, entry)).isPresent()) {
-      conflict(name);
+    ChildLocator locator = node.registry().locate(name);
+    // no query for each child: its holder looks it up in the archive anyway
+    Optional<ChildEntry> known = from == to ? locator.cachedEntry() : locator.entry();
+    if (known.filter(entry -> mustStay(child, entry)).isPresent()) {
+      conflict(child);
       return;
     }
     if (from != to && known.isPresent()) {
@@ -125,7 +128,7 @@ final class RestoreRun {
     long moves = known.map(ChildEntry::moves).orElse(0L) + (from == to ? 0 : 1);
     loads.add(registrar(child), command(child, moves), outcome -> {
       if (outcome != Kind.DONE) {
-        conflict(name);
+        conflict(child);
       } else if (from != to) {
         IntStream.of(from, node.names().homeOf(name))
             .distinct()
@@ -137,21 +140,29 @@ final class RestoreRun {
   }
 
   /** A move erases the mark of a restore, so a resumed one cannot determine whether a moved child has newer writes. */
-  private boolean mustStay(String name, ChildEntry entry) {
-    return !replaces(name)
+  private boolean mustStay(SavedChild child, ChildEntry entry) {
+    return !replaces(child)
         && !RestoreOrder.isRestored(entry, id)
         && (RestoreOrder.isOccupied(entry)
             || (mode == Mode.RESUME && entry.shouldRun() && entry.moves() > 0));
   }
 
-  /** An existing lock may be held, and needs nothing from the backup: the restore marker raises its fence. */
-  private boolean replaces(String name) {
-    return mode == Mode.REPLACE && !name.startsWith(LockTable.PREFIX);
+  /**
+   * An existing lock may be held, and needs nothing from the backup: the restore marker raises its fence. A tombstone is no reason to end a child
+   * that was started after it.
+   */
+  private static boolean yields(SavedChild child) {
+    return child.name().startsWith(LockTable.PREFIX)
+        || RestoreOrder.isTemporaryTombstone(child.readEntry());
   }
 
-  private void conflict(String name) {
-    if (!name.startsWith(LockTable.PREFIX)) {
-      skip(BackupLog.LOG.conflict(name));
+  private boolean replaces(SavedChild child) {
+    return mode == Mode.REPLACE && !yields(child);
+  }
+
+  private void conflict(SavedChild child) {
+    if (!yields(child)) {
+      skip(BackupLog.LOG.conflict(child.name()));
     }
   }
 
@@ -171,8 +182,7 @@ final class RestoreRun {
   }
 
   private RestoreOrder command(SavedChild child, long moves) {
-    return new RestoreOrder(
-        child, id, replaces(child.name()), moves, summary.trailer().round());
+    return new RestoreOrder(child, id, replaces(child), moves, summary.trailer().round());
   }
 
   private boolean lacksNode(SavedChild child) {

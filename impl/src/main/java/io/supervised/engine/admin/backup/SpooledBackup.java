@@ -16,8 +16,12 @@ final class SpooledBackup implements AutoCloseable {
   private final FileChannel file;
 
   SpooledBackup() throws IOException {
-    file = FileChannel.open(
-        Files.createTempFile("supervised-restore-", null),
+    file = temporaryFile("supervised-restore-");
+  }
+
+  static FileChannel temporaryFile(String prefix) throws IOException {
+    return FileChannel.open(
+        Files.createTempFile(prefix, null),
         StandardOpenOption.READ,
         StandardOpenOption.WRITE,
         StandardOpenOption.DELETE_ON_CLOSE);

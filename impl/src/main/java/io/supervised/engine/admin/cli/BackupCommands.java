@@ -16,9 +16,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,8 +28,6 @@ final class BackupCommands {
 
   /** The base of the commands that write or read a backup file. */
   abstract static class BackupFileCommand extends Subcommand {
-
-    static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
 
     @Parameters(index = "0", description = "The backup file, on this machine.")
     Path file = Path.of("");
@@ -54,7 +49,7 @@ final class BackupCommands {
     }
 
     final void progress(long count, String unit) {
-      if (System.nanoTime() - lastProgress >= PROGRESS_INTERVAL.toNanos()) {
+      if (System.nanoTime() - lastProgress >= Progress.INTERVAL.toNanos()) {
         lastProgress = System.nanoTime();
         root().err.println(count + " " + unit);
       }
@@ -64,6 +59,7 @@ final class BackupCommands {
       record Summary(
           String cluster,
           Instant taken,
+          String consistency,
           int segments,
           long children,
           long bytes,
@@ -71,6 +67,7 @@ final class BackupCommands {
       Summary fields = new Summary(
           summary.header().cluster(),
           summary.header().taken(),
+          summary.trailer().cut() ? "cluster" : "per-child",
           summary.header().segments(),
           summary.children(),
           summary.bytes(),
@@ -82,8 +79,8 @@ final class BackupCommands {
   @Command(name = "backup", description = "Save all children and their states to a file.")
   static final class Backup extends BackupFileCommand {
 
-    /** The node is silent while running children save their states. */
-    private static final Duration PREPARATION = Duration.ofMinutes(5);
+    /** The node is silent until it has read all children. */
+    private static final Duration PREPARATION = Duration.ofHours(2);
 
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -91,6 +88,8 @@ final class BackupCommands {
         names = "--overwrite",
         description = "Replace the file once the new backup is complete.")
     boolean overwrite;
+
+    private boolean interrupted;
 
     @Override
     public Integer call() throws IOException {
@@ -126,16 +125,23 @@ final class BackupCommands {
     }
 
     private void download(Path partial) {
-      try (InputStream in =
+      try (Progress bar = new Progress(
+              root(), "saved", () -> client().get(Target.of("api", "backup", "progress")));
+          InputStream in =
               client().withExtraTimeout(PREPARATION).download(Target.of("api", "backup"));
           FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
         OutputStream out = Channels.newOutputStream(channel);
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int length = read(in, buffer); length >= 0; length = read(in, buffer)) {
           out.write(buffer, 0, length);
-          progress(channel.position(), "bytes received");
+          if (!bar.isShown()) {
+            progress(channel.position(), "bytes received");
+          }
         }
         channel.force(true);
+        if (!interrupted) {
+          bar.complete();
+        }
       } catch (IOException failed) {
         throw new CommandFailure(
             ExitCodes.FAILED,
@@ -148,6 +154,7 @@ final class BackupCommands {
       try {
         return response.read(buffer);
       } catch (IOException dropped) {
+        interrupted = true;
         root().err.println("The download was interrupted: " + dropped.getMessage());
         return -1;
       }
@@ -178,40 +185,25 @@ final class BackupCommands {
             "Accept a cluster that has children, and overwrite those that the backup contains.")
     boolean replace;
 
-    private volatile boolean showedProgress;
-
     @Override
     public Integer call() throws IOException {
       verify(file);
       String answer = upload();
-      if (showedProgress) {
-        root().err.println("100% restored");
-      }
+
       print(answer);
       return hasField(answer, "skipped", "0") ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
     private String upload() throws IOException {
-      ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
-      long millis = PROGRESS_INTERVAL.toMillis();
-      // a failed poll only ends the progress lines
-      var unused =
-          poller.scheduleWithFixedDelay(this::printProgress, millis, millis, TimeUnit.MILLISECONDS);
-      try (InputStream content = Files.newInputStream(file);
+      try (Progress bar =
+              new Progress(root(), "restored", () -> client().get(Target.of("api", "restore")));
+          InputStream content = Files.newInputStream(file);
           InputStream answer = client()
               .withExtraTimeout(RESTORE_TIMEOUT)
               .upload(Target.of("api", "restore").with("replace", replace), content)) {
-        return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
-      } finally {
-        poller.shutdownNow();
-      }
-    }
-
-    private void printProgress() {
-      String percent = client().get(Target.of("api", "restore")).replaceAll("\\D", "");
-      if (!percent.isEmpty()) {
-        showedProgress = true;
-        root().err.println(percent + "% restored");
+        String result = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        bar.complete();
+        return result;
       }
     }
   }

@@ -18,6 +18,7 @@ import io.supervised.engine.operator.NodeActivity;
 import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.operator.ParkedChildren;
+import io.supervised.engine.operator.RecordedWrites;
 import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -50,6 +52,7 @@ public record LocalOperator(
     Optional<Store> store,
     Supplier<CallerCounts> callers,
     Supplier<List<Problem>> problemSource,
+    WriteRecorder recorder,
     Executor executor)
     implements NodeOperator {
 
@@ -66,6 +69,12 @@ public record LocalOperator(
   @Override
   public CompletionStage<List<String>> saveStates() {
     return StateFlush.of(host);
+  }
+
+  @Override
+  public CompletionStage<RecordedWrites> recordWrites(
+      UUID recording, String epoch, RecordedWrites.Step step) {
+    return CompletableFuture.completedFuture(recorder.perform(recording, epoch, step));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /**
  * Tracks the state writes of a segment's holder that may not have reached all members yet, and the callers that wait
@@ -52,6 +53,11 @@ public final class PendingStateWrites {
   /** The child's most recently written state, if it may not be in the data grid yet. For any thread. */
   public Optional<ChildEntry> inFlight(String child) {
     return writes.of(child);
+  }
+
+  /** Visits the writes of {@link #inFlight}. For any thread. */
+  void forEachInFlight(BiConsumer<String, ChildEntry> action) {
+    writes.forEach(action);
   }
 
   public boolean areDone() {

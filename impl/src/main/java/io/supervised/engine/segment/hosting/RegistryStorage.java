@@ -9,6 +9,7 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ArchiveReader;
@@ -378,6 +379,41 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public boolean isArchived() {
     return reader.archiveOf(number).isPresent();
+  }
+
+  @Override
+  public boolean mayArchive(String child) {
+    return ArchiveReader.covers(reader.key(number, child)) && mayArchive();
+  }
+
+  /** Whether passivated children may leave the data grid. For any thread. */
+  boolean mayArchive() {
+    if (reader.archiveOf(number).filter(ArchiveReader::isIndexed).isEmpty()) {
+      return false;
+    }
+    GridView grid = registry.view();
+    List<Member> members = state.get().members();
+    return segment.supervisor().isOpen()
+        && !children.isStoreRefusing()
+        && mayAcknowledge(grid, grid)
+        && grid.members().size()
+            <= members.size() // a node that is joining has announced nothing yet
+        && members.stream()
+            .allMatch(member -> member.labels().contains(SegmentMaintenance.ARCHIVE_LABEL));
+  }
+
+  @Override
+  public CompletionStage<Boolean> archive(String child, ChildEntry entry) {
+    String key =
+        entry.savedState().isPresent() ? states.stateKey(child) : reader.key(number, child);
+    return registry
+        .putInArchive(key, entry)
+        .thenApplyAsync(
+            stored -> {
+              states.dropLookedUpRow(child);
+              return stored;
+            },
+            threads::execute);
   }
 
   @Override

@@ -123,15 +123,7 @@ public final class SegmentHost implements AutoCloseable {
         plan, state, events, threads, groups, expiry, () -> memory.flatMap(MemoryGuard::refusal));
 
     this.maintenance = new SegmentMaintenance(
-        segments.values(),
-        plan.hashed(),
-        state,
-        registry,
-        reader,
-        threads,
-        groups,
-        restored,
-        children::isStoreRefusing);
+        segments.values(), plan.hashed(), registry, reader, threads, groups, restored);
   }
 
   private RegistryStorage storageOf(HostedSegment segment) {
@@ -197,6 +189,18 @@ public final class SegmentHost implements AutoCloseable {
 
   public Collection<HostedSegment> held() {
     return segments.values();
+  }
+
+  /** Visits the unacknowledged entries and states of all segments, by registry key. Never blocks. */
+  public void forEachWriteInFlight(BiConsumer<String, ChildEntry> action) {
+    for (HostedSegment segment : held()) {
+      segment
+          .storage()
+          .writes
+          .forEach((child, entry) -> action.accept(reader.key(segment.number, child), entry));
+      segment.pendingWrites.forEachInFlight(
+          (child, state) -> action.accept(segment.states().stateKey(child), state));
+    }
   }
 
   public void setMemoryGuard(MemoryGuard guard) {

@@ -1,10 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.GridView;
-import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.state.HeldSegments;
-import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.Archiver;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.segment.EvictedNames;
@@ -13,13 +10,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Keeps the held segments in step with the registry: reads them again after changes of membership, purges tombstones and evicts. Thread-safe. */
 public final class SegmentMaintenance {
@@ -41,35 +35,32 @@ public final class SegmentMaintenance {
 
   private final Collection<HostedSegment> held;
   private final int hashedSegments;
-  private final Supplier<State> state;
+
   private final ChildRegistry registry;
   private final SegmentReader reader;
   private final SegmentThreads threads;
   private final GroupWatch groups;
   private final RestoredStates restored;
-  private final BooleanSupplier storeRefusing;
+
   private final Map<HostedSegment, Archiver> archivers = new HashMap<>(); // guarded by this
   private Set<UUID> gridMembers = Set.of();
 
   SegmentMaintenance(
       Collection<HostedSegment> held,
       int hashedSegments,
-      Supplier<State> state,
       ChildRegistry registry,
       SegmentReader reader,
       SegmentThreads threads,
       GroupWatch groups,
-      RestoredStates restored,
-      BooleanSupplier storeRefusing) {
+      RestoredStates restored) {
     this.held = held;
     this.hashedSegments = hashedSegments;
-    this.state = state;
+
     this.registry = registry;
     this.reader = reader;
     this.threads = threads;
     this.groups = groups;
     this.restored = restored;
-    this.storeRefusing = storeRefusing;
   }
 
   /** Starts to notify children of changes in their groups; the registry must be open. */
@@ -159,31 +150,17 @@ public final class SegmentMaintenance {
   public synchronized void evictFromGrid(Duration age) {
     archivers.keySet().retainAll(new HashSet<>(held));
     for (HostedSegment each : held) {
-      if (mayEvictFromGrid(each)) {
+      if (each.storage().mayArchive()) {
         try {
           archivers
               .computeIfAbsent(each, absent -> registry.archiverOf(each.number))
-              .sweep(reader.horizon(each.number), age, () -> mayEvictFromGrid(each));
+              .sweep(reader.horizon(each.number), age, each.storage()::mayArchive);
         } catch (RuntimeException unavailable) { // the entries stay until the next call
           SegmentLog.LOG.debugf(
               unavailable, "segment %d not evicted from the data grid", each.number);
         }
       }
     }
-  }
-
-  private boolean mayEvictFromGrid(HostedSegment segment) {
-    if (reader.archiveOf(segment.number).filter(ArchiveReader::isIndexed).isEmpty()) {
-      return false;
-    }
-    GridView grid = registry.view();
-    List<Member> members = state.get().members();
-    return segment.supervisor().isOpen()
-        && !storeRefusing.getAsBoolean()
-        && segment.storage().mayAcknowledge(grid, grid)
-        && grid.members().size()
-            <= members.size() // a node that is joining has announced nothing yet
-        && members.stream().allMatch(member -> member.labels().contains(ARCHIVE_LABEL));
   }
 
   private static Consumer<Throwable> logFailure(HostedSegment segment) {

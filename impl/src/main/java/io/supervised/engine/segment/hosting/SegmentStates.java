@@ -142,6 +142,10 @@ final class SegmentStates {
     lookedUp.put(child, row);
   }
 
+  void dropLookedUpRow(String child) {
+    lookedUp.remove(child);
+  }
+
   /** To be called periodically, and when the segment closes. */
   void dropLookedUpRows() {
     lookedUp.clear();

@@ -22,10 +22,12 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RestoreOrder;
 import io.supervised.engine.segment.SegmentContext;
+import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +64,11 @@ record SegmentRestore(SegmentSupervisor segment) {
       return Reply.unsettled();
     }
     Optional<DesiredState.SavedState> state = order.child().readState();
-    if (state.isEmpty() && known == null) {
+    if (known == null
+        && order.child().desired() instanceof DesiredState.Passivated
+        && segment.context().storage().mayArchive(name)) {
+      return archive(order, state);
+    } else if (state.isEmpty() && known == null) {
       return writeInactive(order, null);
     }
     return segment
@@ -75,21 +81,59 @@ record SegmentRestore(SegmentSupervisor segment) {
                 : Reply.unsettled());
   }
 
-  /** An active child is passivated until all are loaded, because it might call one that is still missing. */
+  /** Spares the data grid, which would keep each child for minutes. An entry is never stored before its state. */
+  private CompletionStage<Reply> archive(
+      RestoreOrder order, Optional<DesiredState.SavedState> state) {
+    String name = order.child().name();
+    SegmentStorage storage = segment.context().storage();
+    Version now = segment.nextVersion();
+    return state
+        .map(kept -> storage.archive(name, new ChildEntry(kept, now, now, null)))
+        .orElse(CompletableFuture.completedStage(true))
+        .thenCompose(hasState -> {
+          if (!hasState || !isStillUnknown(name)) {
+            return Reply.unsettled();
+          }
+          ChildEntry entry = inactiveEntry(order, null);
+          return storage.archive(name, entry).thenCompose(stored -> {
+            if (!stored || !isStillUnknown(name)) {
+              return Reply.unsettled();
+            }
+            segment.archived(name, entry);
+            return Reply.of(Kind.DONE).now();
+          });
+        });
+  }
+
+  private boolean isStillUnknown(String name) {
+    return segment.mayDecide() && segment.known(name) == null;
+  }
+
   private CompletionStage<Reply> writeInactive(RestoreOrder order, @Nullable ChildEntry known) {
+    return segment.importEntry(order.child().name(), inactiveEntry(order, known));
+  }
+
+  /** An active child is passivated until all are loaded, because it might call one that is still missing. */
+  private ChildEntry inactiveEntry(RestoreOrder order, @Nullable ChildEntry known) {
     SavedChild child = order.child();
     SupervisionHistory before = known == null ? SupervisionHistory.NONE : known.history();
     Version now = segment.nextVersion();
+    ChildEntry saved = child.readEntry();
+    boolean tombstone = RestoreOrder.isTemporaryTombstone(saved);
     SupervisionHistory history = new SupervisionHistory(
         List.of(),
-        child.readEntry().history().ticks(),
+        saved.history().ticks(),
         before.groupStatus(),
-        moveHistory(order, before.moveHistory(), now),
+        // the mark of the restore would keep a tombstone from being purged
+        tombstone && order.moves() == 0
+            ? before.moveHistory()
+            : moveHistory(order, before.moveHistory(), now),
         EntityFacts.inactive(
-            child.readState().isPresent() && segment.context().storage().isArchived(),
+            !tombstone
+                && child.state().length > 0
+                && segment.context().storage().isArchived(),
             known == null ? RecentTerminations.NONE : segment.context().terminationsAfter(known)));
-    return segment.importEntry(
-        child.name(), new ChildEntry(inactive(child), now, now, null, history));
+    return new ChildEntry(inactive(child), now, now, null, history);
   }
 
   private DesiredState inactive(SavedChild child) {

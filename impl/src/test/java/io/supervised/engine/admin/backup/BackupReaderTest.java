@@ -3,7 +3,9 @@ package io.supervised.engine.admin.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.history.OperationIds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +38,27 @@ class BackupReaderTest {
     writer.finish(summary.trailer());
     assertThat(copy.toByteArray()).isEqualTo(backup);
     assertThat(summary.bytes()).isEqualTo(backup.length);
+  }
+
+  @Test
+  void only_a_cut_is_marked_as_one_and_it_has_the_receipts_of_a_deleted_entity()
+      throws IOException {
+    byte[] cut = Files.readAllBytes(Path.of("src/test/resources/backup/cut.backup"));
+    List<SavedChild> children = new ArrayList<>();
+
+    assertThat(BackupReader.read(new ByteArrayInputStream(cut), children::add)
+            .trailer()
+            .cut())
+        .isTrue();
+    assertThat(BackupReader.read(new ByteArrayInputStream(backup), child -> {})
+            .trailer()
+            .cut())
+        .isFalse();
+    assertThat(children)
+        .filteredOn(child -> child.desired() instanceof DesiredState.Ended)
+        .singleElement()
+        .satisfies(child -> assertThat(child.readState().orElseThrow().startId())
+            .isEqualTo(OperationIds.REMAINDER));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.supervised.engine.registry.store.table;
 import static io.supervised.engine.registry.store.table.RowIndex.PASSIVATED;
 import static io.supervised.engine.registry.store.table.RowIndex.RESIDENT;
 
+import io.supervised.SupervisedException;
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.problem.Problem;
@@ -10,7 +11,9 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,16 +23,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +69,9 @@ final class TableArchive implements EntryArchive {
   private final BiConsumer<String, byte @Nullable []> lookedUp;
   private final QueryLane lookups;
   private final QueryLane listings;
+  private final BlockingQueue<Insertion> insertions = new LinkedBlockingQueue<>();
+
+  private record Insertion(EntryChange change, CompletableFuture<Boolean> stored) {}
 
   TableArchive(
       String node,
@@ -130,9 +141,65 @@ final class TableArchive implements EntryArchive {
     return rows;
   }
 
+  /** The lookups of no keys check that the database has lost no rows. */
+  @Override
+  public void forEach(LongConsumer count, BiConsumer<String, byte[]> action) {
+    read(List.of());
+    try {
+      long rows = transactions.withoutSetup(
+          TableBackend.READ_TIMEOUT, connection -> table.count(connection, ""));
+      count.accept(rows);
+      transactions.withoutSetup(
+          TableBackend.READ_TIMEOUT.plus(TableBackend.PER_ROW.multipliedBy(rows)), connection -> {
+            table.read(connection, "", action);
+            return true;
+          });
+    } catch (SupervisedException ofTheAction) {
+      throw ofTheAction;
+    } catch (Exception failed) {
+      if (failed instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw StoreLog.LOG.notQueried(FailureText.of(failed));
+    }
+    read(List.of());
+  }
+
   @Override
   public void onLookupThread(Runnable task) {
     lookups.execute(task);
+  }
+
+  @Override
+  public CompletionStage<Boolean> insert(String key, byte[] entry) {
+    Insertion insertion = new Insertion(EntryChange.write(key, entry), new CompletableFuture<>());
+    return writer.apply(insertion.change()).thenCompose(ended -> {
+      insertions.add(insertion);
+      lookups.execute(this::protectInsertions);
+      return insertion.stored();
+    });
+  }
+
+  /** All rows that were written since the last run share one raise of the floor. */
+  private void protectInsertions() {
+    List<Insertion> waiting = new ArrayList<>();
+    insertions.drainTo(waiting);
+    Set<String> stored = new HashSet<>();
+    try {
+      if (!waiting.isEmpty()) {
+        List<Row> rows = waiting.stream().map(each -> table.row(each.change())).toList();
+        stored.addAll(query(
+            lookups,
+            connection -> timeline.protect(connection, Duration.ZERO)
+                ? storedOf(connection, rows)
+                : Set.<String>of()));
+      }
+    } catch (IllegalStateException unavailable) {
+      StoreLog.LOG.debugf(unavailable, "%d rows are not confirmed", waiting.size());
+    } finally {
+      waiting.forEach(
+          each -> each.stored().complete(stored.contains(each.change().key())));
+    }
   }
 
   @Override
@@ -153,12 +220,17 @@ final class TableArchive implements EntryArchive {
       if (isIndexed()) { // a departed node of the level 2 release may have written them late
         migration.reindex(connection, ids);
       }
-      Map<String, String> stored = table.newness(connection, rows);
-      return rows.stream()
-          .filter(row -> stored.getOrDefault(row.id(), "").compareTo(row.newness()) >= 0)
-          .map(row -> row.change().key())
-          .collect(Collectors.toSet());
+      return storedOf(connection, rows);
     });
+  }
+
+  /** The keys whose stored rows are at least as new. */
+  private Set<String> storedOf(Connection connection, List<Row> rows) throws SQLException {
+    Map<String, String> stored = table.newness(connection, rows);
+    return rows.stream()
+        .filter(row -> stored.getOrDefault(row.id(), "").compareTo(row.newness()) >= 0)
+        .map(row -> row.change().key())
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -39,9 +39,9 @@ import javax.sql.DataSource;
 /** The table as one incarnation of a node uses it. */
 public final class TableBackend implements StoreBackend {
   /** The base time limit for reading, which allows for a pool's slow first connection and for many rows. */
-  private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
+  static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
-  private static final Duration PER_ROW = Duration.ofMillis(5);
+  static final Duration PER_ROW = Duration.ofMillis(5);
 
   private final Supplier<DataSource> dataSource;
   private final EntryTable table;

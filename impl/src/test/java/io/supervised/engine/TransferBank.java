@@ -1,0 +1,172 @@
+package io.supervised.engine;
+
+import static io.supervised.engine.testing.BackupCluster.TOKEN;
+import static io.supervised.engine.testing.BackupCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.ChildContext;
+import io.supervised.Durability;
+import io.supervised.Entities;
+import io.supervised.Keep;
+import io.supervised.Receive;
+import io.supervised.SupervisedEntity;
+import io.supervised.engine.admin.backup.BackupReader;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** A cluster of accounts whose total no transfer changes. */
+final class TransferBank implements AutoCloseable {
+
+  static final int ACCOUNTS = 40;
+  static final long TOTAL = ACCOUNTS * 1_000L;
+
+  static final int SEGMENTS = 16;
+
+  /** A way to move money from one account to another. */
+  interface Transfer {
+    void move(Account from, String to, long cents);
+  }
+
+  /** A load picks among these at random. */
+  static final List<Transfer> TRANSFERS = List.of(Account::send);
+
+  record Credit(long cents) {}
+
+  @SupervisedEntity(name = "account")
+  static class Account {
+
+    private final ChildContext self;
+    private final Entities<Account> accounts;
+
+    @Keep
+    private long balance;
+
+    Account(ChildContext self, Entities<Account> accounts) {
+      this.self = self;
+      this.accounts = accounts;
+    }
+
+    long add(long cents) {
+      balance += cents;
+      return balance;
+    }
+
+    void send(String to, long cents) {
+      add(-cents);
+      self.sendReliably(accounts.child(to), new Credit(cents));
+    }
+
+    /** The next call or message creates an empty account. */
+    void close(String heir) {
+      send(heir, balance);
+      accounts.delete(self.id());
+    }
+
+    @Receive
+    void on(Credit credit) {
+      add(credit.cents());
+    }
+  }
+
+  private final TestNodes nodes;
+  private final UnaryOperator<Configuration> settings;
+  private final int adminPort = TestPorts.draw();
+
+  TransferBank(String name, UnaryOperator<Configuration> settings) {
+    this.nodes = new TestNodes(name);
+    this.settings = settings;
+  }
+
+  ClusterSupervisor start(String name) {
+    EntityType type = new EntityType("account");
+    OnDemand demand = new OnDemand(
+        type.names(),
+        Optional.of(Duration.ofMillis(200)),
+        true,
+        Integer.MAX_VALUE,
+        Optional.of(type),
+        Optional.empty());
+    AtomicReference<ClusterSupervisor> node = new AtomicReference<>();
+    InstanceFactory instances =
+        self -> InstanceFactory.of(() -> new Account(self, node.get().entities(Account.class)))
+            .create(self);
+    SupervisedBean bean = new SupervisedBean("account", Account.class, 1, false, false, instances)
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
+        .withState(
+            StateRules.of(Account.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow());
+    ClusterOptions usual = nodes.options();
+    Configuration configuration = nodes
+        .configuration()
+        .in(new ClusterOptions(
+            usual.name(), usual.discovery(), SEGMENTS, false, usual.startTimeout()))
+        .with(new AdminOptions(adminPort, "127.0.0.1", Optional.of(TOKEN), false))
+        .named(name);
+    node.set(new ClusterSupervisor(
+        settings.apply(configuration),
+        List.of(bean),
+        SupervisorListener.NONE,
+        getClass().getClassLoader()));
+    nodes.register(node.get());
+    node.get().start();
+    return node.get();
+  }
+
+  static String id(int number) {
+    return "a" + number;
+  }
+
+  static Account account(ClusterSupervisor node, int number) {
+    return node.entities(Account.class).get(id(number));
+  }
+
+  static void open(ClusterSupervisor node) {
+    IntStream.range(0, ACCOUNTS).forEach(number -> account(node, number).add(TOTAL / ACCOUNTS));
+  }
+
+  /** The sum of all balances, once no transfer is under way. */
+  static long total(ClusterSupervisor node, Path scratch) {
+    await().atMost(SOON).until(() -> {
+      command(node, 0, "backup", scratch, "--overwrite");
+      return children(scratch).stream().allMatch(child -> child.work().isNone());
+    });
+    return IntStream.range(0, ACCOUNTS)
+        .mapToLong(number -> account(node, number).add(0))
+        .sum();
+  }
+
+  static List<SavedChild> children(Path backup) throws IOException {
+    List<SavedChild> children = new ArrayList<>();
+    try (InputStream in = Files.newInputStream(backup)) {
+      BackupReader.read(in, children::add);
+    }
+    return children;
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+}
