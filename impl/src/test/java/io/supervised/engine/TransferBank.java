@@ -11,6 +11,7 @@ import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import io.supervised.UnitOfWork;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
@@ -51,7 +52,7 @@ final class TransferBank implements AutoCloseable {
   }
 
   /** A load picks among these at random. */
-  static final List<Transfer> TRANSFERS = List.of(Account::send);
+  static final List<Transfer> TRANSFERS = List.of(Account::send, Account::transfer);
 
   record Credit(long cents) {}
 
@@ -77,6 +78,12 @@ final class TransferBank implements AutoCloseable {
     void send(String to, long cents) {
       add(-cents);
       self.sendReliably(accounts.child(to), new Credit(cents));
+    }
+
+    @UnitOfWork
+    void transfer(String to, long cents) {
+      add(-cents);
+      accounts.get(to).add(cents);
     }
 
     /** The next call or message creates an empty account. */
