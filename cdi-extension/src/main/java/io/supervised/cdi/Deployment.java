@@ -18,6 +18,7 @@ import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.TransactionalBeans;
+import io.supervised.cdi.transaction.UnitBeans;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
@@ -26,6 +27,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.child.unit.UnitRules;
 import io.supervised.engine.codec.StateTypeCheck;
 import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.AllowList;
@@ -55,6 +57,7 @@ final class Deployment {
   private final Map<Class<?>, Bean<?>> beans = new LinkedHashMap<>();
   private final Alternatives alternatives = new Alternatives();
   private final AdapterBeans valueAdapters = new AdapterBeans();
+  private final UnitBeans units = new UnitBeans();
   private final List<String> problems = new ArrayList<>();
   private final ContainerAdapter adapter;
 
@@ -87,6 +90,9 @@ final class Deployment {
   void enabled(Bean<?> bean, Annotated annotated) {
     alternatives.see(bean, annotated);
     valueAdapters.see(bean, annotated);
+    if (annotated instanceof AnnotatedType<?> type) {
+      units.see(type.getJavaClass());
+    }
     if (annotated instanceof AnnotatedType<?> type && isSupervised(type.getJavaClass())) {
       beans.putIfAbsent(type.getJavaClass(), bean); // against synthetic ones of its archive
     }
@@ -128,6 +134,12 @@ final class Deployment {
             TransactionalBeans.tracking(factory, declared.type(), container, contexts::areCaptured);
       }
       SupervisedBean supervised = configured(type, declared.annotation(), config, factory);
+      CallModes modes = new CallModes(type);
+      String noUnits =
+          units.has(type) && modes.hasUnits() ? UnitRules.objection(supervised, modes) : null;
+      if (noUnits != null) {
+        objectTo(type, "has @UnitOfWork, but " + noUnits + ": remove one of the two");
+      }
       Optional<Bean<?>> alternative = alternatives.of(bean);
       if (alternative.isPresent()) {
         ExtensionLog.LOG.debugf("%s is replaced by %s", bean, alternative.get());
@@ -238,6 +250,10 @@ final class Deployment {
             .forEach(method -> ExtensionLog.LOG.concurrentWithTransactions(type, method));
       }
     }
+  }
+
+  UnitBeans units() {
+    return units;
   }
 
   AdapterBeans valueAdapters() {

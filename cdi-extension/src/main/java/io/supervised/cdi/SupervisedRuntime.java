@@ -96,9 +96,10 @@ public final class SupervisedRuntime {
     deployment.enabled(bean, type);
   }
 
-  /** Registers any other enabled bean, which matters if it is a value adapter. */
+  /** Registers any other enabled bean, which matters if it is a value adapter or has units of work. */
   public void see(Bean<?> bean) {
     deployment.valueAdapters().see(bean, null);
+    deployment.units().see(bean.getBeanClass());
   }
 
   /** Registers an injection point for validation. */
@@ -153,6 +154,7 @@ public final class SupervisedRuntime {
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
     problems.addAll(adapterProblems);
+    problems.addAll(deployment.units().problems(configuration.ownership().available()));
     configuration = configuration.with(
         configuration.calls().withAdapters(deployment.valueAdapters().definitions()));
     problems.addAll(childPoints.problems(configured));

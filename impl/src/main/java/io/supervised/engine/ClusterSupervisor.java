@@ -21,6 +21,7 @@ import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.unit.BeanUnit;
+import io.supervised.engine.child.unit.NodeUnits;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.LateDataException;
 import io.supervised.engine.cluster.tls.ReloadingContext;
@@ -334,6 +335,11 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   /** The cluster-wide events of this node; empty if it is not running. */
   public Optional<Broadcaster.Counts> eventCounts() {
     return slot.current().map(Node::eventCounts);
+  }
+
+  /** The units of work that this node has coordinated; empty if it is not running. */
+  public Optional<NodeUnits.Counts> unitCounts() {
+    return slot.current().map(node -> node.parts().host.units().counts());
   }
 
   public NodeMeters meters() {

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 
 /** Units of work as an application sees them. Each test has several parts, because it starts a cluster. */
 @Tag("nodes")
+@Tag("proves:units")
 @SupervisedCluster(
     nodes = 3,
     discovery = false,

@@ -15,6 +15,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.call.broadcast.Broadcaster.Counts;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.unit.NodeUnits;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
@@ -131,6 +132,15 @@ public final class Telemetry {
         countEvents(meter, supervisor, "sent", Counts::sent),
         countEvents(meter, supervisor, "delivered", Counts::delivered),
         countEvents(meter, supervisor, "dropped", Counts::dropped),
+        countUnits(meter, supervisor, "commits", "have committed", NodeUnits.Counts::commits),
+        countUnits(
+            meter, supervisor, "aborts", "an exception has rolled back", NodeUnits.Counts::aborts),
+        countUnits(
+            meter,
+            supervisor,
+            "conflicts",
+            "were rolled back to be repeated",
+            NodeUnits.Counts::conflicts),
         meter
             .upDownCounterBuilder("supervised.child.count")
             .setUnit("{child}")
@@ -154,6 +164,21 @@ public final class Telemetry {
         .setDescription("Cluster-wide events that this node has " + fate)
         .buildWithCallback(measurement -> supervisor
             .eventCounts()
+            .ifPresent(counts -> measurement.record(count.applyAsLong(counts))));
+  }
+
+  private static AutoCloseable countUnits(
+      Meter meter,
+      ClusterSupervisor supervisor,
+      String name,
+      String fate,
+      ToLongFunction<NodeUnits.Counts> count) {
+    return meter
+        .counterBuilder("supervised.unit." + name)
+        .setUnit("{attempt}")
+        .setDescription("Attempts of units of work on this node that " + fate)
+        .buildWithCallback(measurement -> supervisor
+            .unitCounts()
             .ifPresent(counts -> measurement.record(count.applyAsLong(counts))));
   }
 

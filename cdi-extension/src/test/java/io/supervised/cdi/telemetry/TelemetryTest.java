@@ -151,6 +151,7 @@ class TelemetryTest {
                   "supervised.child.count {supervised.bean=\"clerk\", supervised.child.state=\"active\"} 3",
                   "supervised.event.dropped {} 0",
                   "supervised.node.count {} 1",
+                  "supervised.unit.conflicts {} 0",
                   "supervised.problem.count {} 1",
                   "supervised.problem.affected {supervised.problem.kind=\"node-missing\"} 1"));
       application

@@ -4,6 +4,8 @@ import io.supervised.ByReference;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.MethodCalls;
 import io.supervised.engine.problem.Problem;
@@ -76,6 +78,14 @@ public interface NodeOperator {
 
   /** Retries or discards all parked deliveries of a child in one commit, and returns their number. */
   Optional<Integer> resolveParked(int segment, String child, boolean discard);
+
+  /** The oldest open units of work at the entities of this node: all, or those with that label. From format level 5, like the next two. */
+  List<OpenUnit> units(String label);
+
+  Optional<UnitDecision> unitDecision(int segment, String coordinator, UnitId unit);
+
+  /** Applies or drops what an entity has of a unit, without asking the coordinator, and returns once that is replicated. */
+  Optional<Boolean> endUnit(int segment, String entity, UnitId unit, boolean commit);
 
   /** The result of a manual run; {@code run} is null while it continues. */
   record JobProgress(@Nullable JobRun run) {}

@@ -220,6 +220,37 @@ async function showCharts() {
   showHistory(points);
 }
 
+/** Younger units end by themselves. */
+const OPEN_UNIT_SECONDS = 5;
+
+function forceButton({unit, status, waitingFor}) {
+  const outcome = status === 'committed' ? 'commit' : 'abort';
+  const force = async () => {
+    const {complete, failures: reasons} = await post(`units/${unit}/${outcome}`, {confirm: unit});
+    if (!complete) {
+      throw new Error(reasons.map(({child, message}) => `${child}: ${message}.`).join(' '));
+    }
+    return `The unit ${unit} has ended.`;
+  };
+  const onclick = ({target}) =>
+    confirm(`Force the unit to ${outcome} at ${waitingFor.join(', ')}? This cannot be undone.`) && act(target, force);
+  return make('button', {type: 'button', className: 'bad', ariaLabel: `Force ${outcome}: ${unit}`, onclick}, 'Force ' + outcome);
+}
+
+async function showUnits() {
+  const units = (await get('units')).units.filter(row => row.seconds >= OPEN_UNIT_SECONDS);
+  const entity = name => link(name, () => openChild(name));
+  byId('open-units').hidden = !units.length;
+  fill('units', [
+    ['Unit', row => row.unit, 'long'],
+    ['Status', row => badge(row.status, 'warn')],
+    ['Coordinator', row => entity(row.coordinator), 'long'],
+    ['Waiting for', row => row.waitingFor.flatMap(name => [entity(name), ' ']), 'long'],
+    ['Open for', row => uptime(row.seconds), 'number'],
+    ['', forceButton, 'number'],
+  ], units);
+}
+
 async function showParked() {
   const {children, more} = await get('parked');
   byId('parked-children').hidden = !children.length;
@@ -357,7 +388,7 @@ byId('routine').addEventListener('input', () => attempt(showEvents));
 byId('configured').addEventListener('toggle', () => attempt(showSettings));
 
 const FAST = [showProblems, showStatus, showEvents, refreshChild];
-const SLOW = [showBeans, showCharts, showJobs, showParked, showChildren, showEntityTypes, showResults];
+const SLOW = [showBeans, showCharts, showJobs, showUnits, showParked, showChildren, showEntityTypes, showResults];
 FAST.forEach(show => poll(show, FAST_MILLIS));
 SLOW.forEach(show => poll(show, SLOW_MILLIS));
 ['changed', 'visibilitychange'].forEach(type => document.addEventListener(type, () => document.hidden || [...FAST, ...SLOW].forEach(attempt)));

@@ -41,6 +41,8 @@ import picocli.CommandLine.ScopeType;
       DeliveryCommands.Deliveries.class,
       DeliveryCommands.Retry.class,
       DeliveryCommands.Discard.class,
+      UnitCommands.Units.class,
+      UnitCommands.Resolve.class,
       ClusterCommands.Drain.class,
       ClusterCommands.Resume.class,
       ClusterCommands.Rebalance.class,

@@ -2,6 +2,10 @@ package io.supervised.engine.admin.cli;
 
 import io.supervised.engine.admin.http.Json;
 import io.supervised.engine.admin.http.TextTable;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -41,5 +45,20 @@ abstract class Subcommand implements Callable<Integer> {
     return root().json
         ? answer.contains("\"" + field + "\":" + value)
         : answer.lines().anyMatch(line -> line.matches(field + " +" + value));
+  }
+
+  /** Has the operator enter a word, and fails without a terminal. */
+  final void confirm(String what, String expected) throws IOException {
+    if (!root().terminal) {
+      throw new CommandFailure(ExitCodes.FAILED, "Nothing was done. Add --yes to confirm");
+    }
+    root().err.print("Enter the " + what + " to confirm: ");
+    root().err.flush();
+    String answer =
+        new BufferedReader(new InputStreamReader(root().in, Charset.defaultCharset())).readLine();
+    if (answer == null || !answer.strip().equals(expected)) {
+      throw new CommandFailure(
+          ExitCodes.FAILED, "Nothing was done, because the answer is not the " + what);
+    }
   }
 }

@@ -1,10 +1,7 @@
 package io.supervised.engine.admin.cli;
 
 import io.supervised.engine.admin.operator.BulkTermination.Failure;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,17 +67,7 @@ final class TerminateEntitiesCommand extends Subcommand {
         .printf(
             "This terminates %d entities of type '%s', and deletes their states and reminders. It cannot be undone.%n",
             count, type);
-    if (!root().terminal) {
-      throw new CommandFailure(ExitCodes.FAILED, "Nothing was done. Add --yes to confirm");
-    }
-    root().err.print("Enter the type to confirm: ");
-    root().err.flush();
-    String answer =
-        new BufferedReader(new InputStreamReader(root().in, Charset.defaultCharset())).readLine();
-    if (answer == null || !answer.strip().equals(type)) {
-      throw new CommandFailure(
-          ExitCodes.FAILED, "Nothing was done, because the answer is not the type");
-    }
+    confirm("type", type);
   }
 
   private static List<Failure> failuresIn(JsonAnswer page) {

@@ -125,7 +125,7 @@ public final class ClusterOperator {
     return nodes.at(RegistrarNames.at(node), REQUEST_TIMEOUT).call(question::apply);
   }
 
-  private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
+  <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
     String node = names.nodeIn(child);
     if (child.chars().anyMatch(Character::isISOControl)
         || (node != null && !addresses().containsKey(node))) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.operator;
 
+import io.supervised.UnitOfWork;
 import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.CallReport;
@@ -8,7 +9,9 @@ import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.StateFlush;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.metrics.NodeMetrics;
+import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.MethodCalls;
@@ -19,6 +22,7 @@ import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.operator.ParkedChildren;
 import io.supervised.engine.operator.StateChanges;
+import io.supervised.engine.operator.UnitDecision;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.SegmentHost;
@@ -196,6 +200,27 @@ public record LocalOperator(
   public Optional<Integer> resolveParked(int segment, String child, boolean discard) {
     return find(segment, child)
         .flatMap(target -> new DeliveryEditor(target, host, store).resolveParked(discard));
+  }
+
+  /** Limited to what one unit can have, which is the entities that it has called and its coordinator. */
+  @Override
+  public List<OpenUnit> units(String label) {
+    return segments.openUnits().stream()
+        .filter(unit -> label.isEmpty() || unit.id().label().equals(label))
+        .limit(UnitOfWork.MAX_ENTITIES + 1L)
+        .toList();
+  }
+
+  @Override
+  public Optional<UnitDecision> unitDecision(int segment, String coordinator, UnitId unit) {
+    return find(segment, coordinator)
+        .flatMap(target -> new UnitEditor(target, host, store, unit).decision());
+  }
+
+  @Override
+  public Optional<Boolean> endUnit(int segment, String entity, UnitId unit, boolean commit) {
+    return find(segment, entity)
+        .flatMap(target -> new UnitEditor(target, host, store, unit).end(commit));
   }
 
   private Optional<TargetChild> find(int segment, String child) {

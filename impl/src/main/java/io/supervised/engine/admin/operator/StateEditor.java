@@ -12,7 +12,9 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.child.unit.UnitLog;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
@@ -26,9 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -38,8 +38,6 @@ import java.util.function.Supplier;
 final class StateEditor {
 
   private static final int REVISION_BYTES = 12;
-
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private record Edit(Snapshot next, StateChanges changes) {}
 
@@ -70,9 +68,12 @@ final class StateEditor {
     return latest().map(state -> JsonState.of(revision(state), json(state)));
   }
 
+  /** While a unit of work holds an entity, no other turn begins, and the record has the committed state. */
   private Optional<Snapshot> latest() {
     return active()
-        .map(state -> inTurn(state, () -> current(state)))
+        .map(state -> state.keeper().unitLock() != null
+            ? Optional.of(child.storedState())
+            : inTurn(state, () -> current(state)))
         .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(child.storedState()));
   }
 
@@ -141,39 +142,20 @@ final class StateEditor {
         .flatMap(write -> write);
   }
 
-  /** The suspension keeps an activation from reading the old state between the comparison and the write. */
   private Optional<Write> replaceInactive(JsonState document) {
-    if (!held.suspend()) {
-      return Optional.empty();
-    }
-    try {
-      if (!awaitNoActivation()) {
-        return Optional.empty();
+    return child.whileInactive(current -> {
+      if (PendingWork.of(current).inUnit()) {
+        throw UnitLog.LOG.stateInUnit(child.name());
       }
-      held.fence(child.entry());
-      Snapshot current = child.storedState();
       Edit edit = validated(document, current);
-      Snapshot next = edit.next().withLineage(current.lineageRound());
-      Optional<CompletionStage<WriteOutcome>> write = held.ask(
-              segment -> segment.write(child.entry(), child.startId(), next))
-          .flatMap(begun -> begun);
+      Optional<CompletionStage<WriteOutcome>> write =
+          child.write(edit.next().withLineage(current.lineageRound()));
       if (write.isPresent() && host.problems().startFailure(child.name()).isPresent()) {
         var unused =
             held.ask(StateReplacement::wake); // the problem is listed until a start succeeds
       }
       return write.map(outcome -> new Write(outcome, edit.changes()));
-    } finally {
-      held.resume();
-    }
-  }
-
-  /** A child that fails to start is often in the middle of another attempt. */
-  private boolean awaitNoActivation() {
-    long end = System.nanoTime() + TargetChild.WAIT.toNanos();
-    while (held.ask(StateReplacement::isStarting).orElse(false) && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    return held.ask(segment -> !segment.isStarting() && !segment.hasInstance()).orElse(false);
+    });
   }
 
   private Edit validated(JsonState document, Snapshot current) {

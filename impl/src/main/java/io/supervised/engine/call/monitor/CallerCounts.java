@@ -5,6 +5,7 @@ import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.child.bean.ObservedInstance;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,9 @@ public final class CallerCounts {
       return; // a request between nodes, such as one for a report
     }
     calls.increment();
+    if (failure instanceof ObservedInstance.Repetition) {
+      return;
+    }
     if (failure != null) {
       failed.increment();
     }

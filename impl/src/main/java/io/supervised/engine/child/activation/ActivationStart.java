@@ -7,12 +7,14 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.timer.ChildTimers;
 import io.supervised.engine.child.unit.ChildUnits;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +71,12 @@ record ActivationStart(
   private PendingWork pendingWork() {
     long retry = child.now().toEpochMilli() + Backoff.WAKE_UP.millis();
     try {
-      return child.bean().policy().onDemand().isEmpty()
-          ? PendingWork.NONE
-          : PendingWork.of(child.plan().state().open()).notBefore(retry);
+      if (child.bean().policy().onDemand().isEmpty()) {
+        return PendingWork.NONE;
+      }
+      Snapshot record = child.plan().state().open();
+      host.unitsInDoubt().unattended(child.plan().name(), Ledger.unitsOf(record));
+      return PendingWork.of(record).notBefore(retry);
     } catch (RuntimeException | Error unknown) {
       return new PendingWork(retry, 0, 0);
     }
@@ -81,6 +86,7 @@ record ActivationStart(
   private boolean activate(Instance created) {
     SupervisedBean bean = child.bean();
     host.problems().started(child.plan().name());
+    host.unitsInDoubt().started(child.plan().name());
     child.attachInstance(created);
     ChildUnits units = keeper != null && child.life().mayBeInUnit() ? child.units() : null;
     prepareDeliveries();

@@ -21,6 +21,7 @@ import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.child.timer.ScheduledJobs;
 import io.supervised.engine.child.timer.TimerClock;
 import io.supervised.engine.child.unit.NodeUnits;
+import io.supervised.engine.child.unit.UnitsInDoubt;
 import io.supervised.engine.codec.Codec;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -58,6 +59,7 @@ public final class ChildHost {
   private volatile Rollout rollout = Rollout.NONE;
   private final NodeDeliveries deliveries;
   private final NodeUnits units;
+  private final UnitsInDoubt unitsInDoubt;
   private final ChildProblems problems;
   private final ScheduledJobs jobs;
   private final Instant startedAt;
@@ -99,6 +101,7 @@ public final class ChildHost {
     this.stateCodec = stateCodec;
     this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
     this.units = new NodeUnits(threads, () -> rollout.level());
+    this.unitsInDoubt = new UnitsInDoubt(units);
     this.problems = new ChildProblems(deliveries::problems);
     this.jobs = new ScheduledJobs(
         timerClock, chains, problems, this::countsCalls, name -> find(name).map(LiveChild::timers));
@@ -160,6 +163,10 @@ public final class ChildHost {
 
   public NodeUnits units() {
     return units;
+  }
+
+  public UnitsInDoubt unitsInDoubt() {
+    return unitsInDoubt;
   }
 
   public ScheduledJobs jobs() {

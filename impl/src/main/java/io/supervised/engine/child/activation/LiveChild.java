@@ -26,6 +26,7 @@ import io.supervised.engine.child.entity.EntityActivation;
 import io.supervised.engine.child.entity.EntityLife;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Mailbox;
@@ -324,6 +325,11 @@ public final class LiveChild implements EntityActivation, Movable {
       }
       return units;
     }
+  }
+
+  /** As {@link ChildUnits#forgetDecision}. */
+  public void forgetDecision(UnitId id) {
+    units().forgetDecision(id);
   }
 
   boolean isLocked() {

@@ -19,6 +19,9 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
     Run onInvocation(Method method);
   }
 
+  /** Marks an exception after which the method runs again, so that its call has not failed. */
+  public interface Repetition {}
+
   /** One invocation of a method. */
   @FunctionalInterface
   public interface Run {
@@ -41,10 +44,10 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
     try {
       result = instance.invoke(method, arguments);
     } catch (InvocationTargetException thrown) {
-      run.ended(thrown.getTargetException());
+      run.ended(unlessRepeated(thrown.getTargetException()));
       throw thrown;
     } catch (IllegalAccessException | RuntimeException | Error failed) {
-      run.ended(failed);
+      run.ended(unlessRepeated(failed));
       throw failed;
     } finally {
       run.methodReturned();
@@ -55,6 +58,11 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
       run.ended(null);
     }
     return result;
+  }
+
+  /** The application or its container may have wrapped the exception. */
+  private static @Nullable Throwable unlessRepeated(Throwable thrown) {
+    return thrown instanceof Repetition || thrown.getCause() instanceof Repetition ? null : thrown;
   }
 
   private static @Nullable Throwable cause(@Nullable Throwable failure) {

@@ -28,7 +28,8 @@ public record CallMode(
         bean.isAnnotationPresent(Pipelined.class),
         declared.onMethod(Creates.class).isPresent(),
         BeanAnnotations.entity(bean).isPresent()
-            && declared.onMethodOrType(UnitOfWork.class).isPresent());
+            && (bean.isAnnotationPresent(UnitOfWork.class)
+                || declared.onMethodOrType(UnitOfWork.class).isPresent()));
   }
 
   /** The mode of a task that a child has scheduled. */

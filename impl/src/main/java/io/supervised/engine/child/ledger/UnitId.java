@@ -26,6 +26,11 @@ public record UnitId(String coordinator, long began, UUID unit, int attempt) {
     return began + " " + unit + " " + attempt + " " + coordinator;
   }
 
+  /** Identifies the attempt for operators. */
+  public String label() {
+    return unit + "." + attempt;
+  }
+
   public UnitId coordinatedBy(String entity) {
     return new UnitId(entity, began, unit, attempt);
   }

@@ -122,6 +122,11 @@ public final class ChildUnits {
     return isBusy();
   }
 
+  /** As {@link Decisions#forget}. */
+  public void forgetDecision(UnitId id) {
+    decisions.forget(id);
+  }
+
   Stream<OpenUnit> open() {
     return child.isRunning()
         ? Stream.concat(participant.open().stream(), decisions.open())

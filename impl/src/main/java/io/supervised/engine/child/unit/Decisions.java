@@ -100,7 +100,8 @@ final class Decisions {
         if (progress.waitingFor.remove(participant) && progress.waitingFor.isEmpty()) {
           progress.applied.complete(null);
         }
-      } else if (!child.isRunning() || !node.later(() -> deliver(id, participant, progress))) {
+      } else if (progress.waitingFor.contains(participant)
+          && (!child.isRunning() || !node.later(() -> deliver(id, participant, progress)))) {
         progress.applied.completeExceptionally(context.outcomeUnknown(
             "entity '" + participant + "' has not yet applied the committed unit of work"));
       }
@@ -113,6 +114,15 @@ final class Decisions {
         .filter(each -> matching.test(each.getKey()))
         .map(each -> each.getValue().applied)
         .toArray(CompletableFuture[]::new));
+  }
+
+  /** Ends the delivery of a decision that an operator has applied to all its participants. */
+  void forget(UnitId id) {
+    Progress progress = acknowledged.get(id);
+    if (progress != null) {
+      progress.waitingFor.clear();
+      progress.applied.complete(null);
+    }
   }
 
   Stream<OpenUnit> open() {

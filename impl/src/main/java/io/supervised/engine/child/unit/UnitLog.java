@@ -5,10 +5,12 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
+import java.util.Collection;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.FormatWith;
+import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
@@ -91,4 +93,62 @@ public interface UnitLog extends BasicLogger {
       value =
           "%s() of an entity has @UnitOfWork, but was called by the entity itself outside a unit. Annotate the method that was called from outside")
   IllegalStateException selfInvocation(String method);
+
+  @Message(
+      id = 8240,
+      value =
+          "%d units of work have not ended, and involve %d entities, including '%s'. Repair the entities that cannot start; see 'supervised units' and 'supervised resolve-unit'")
+  String inDoubt(long units, int entities, String names);
+
+  @Message(
+      id = 8241,
+      value =
+          "No unit of work with the id '%s' is open. It may have ended meanwhile; list the units again")
+  IllegalArgumentException notOpen(String unit);
+
+  @Message(
+      id = 8242,
+      value =
+          "The nodes %s have not listed their units of work, so nothing was forced. Repeat the command when they answer or have left")
+  NotExecutedException silentNodes(Collection<String> nodes);
+
+  @Message(
+      id = 8243,
+      value =
+          "Entity '%s' can still decide the unit of work %s, so nothing was forced. Wait for the unit's deadline, or restart that entity")
+  NotExecutedException stillDeciding(String coordinator, String unit);
+
+  @Message(
+      id = 8244,
+      value =
+          "The record of entity '%s' gives the unit of work %s the other outcome, so nothing was forced. Choose %s")
+  NotExecutedException decidedOtherwise(String coordinator, String unit, String outcome);
+
+  @Message(
+      id = 8245,
+      value =
+          "The decision of entity '%s' cannot be read (%s), so nothing was forced. Remove the cause, or add --unverified at the risk that the unit takes effect only in part")
+  NotExecutedException decisionUnreadable(String coordinator, String why);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 8246,
+      value =
+          "An operator is forcing the %s of the unit of work %s at the entities %s. The record of its coordinator %s")
+  void forcing(String outcome, String unit, Collection<String> entities, String coordinator);
+
+  @Message(
+      id = 8247,
+      value =
+          "Entity '%s' has not confirmed its part in the end of a unit of work: %s. Repeat the command")
+  OutcomeUnknownException endUnconfirmed(String entity, String why);
+
+  @Message(
+      id = 8248,
+      value =
+          "The state of entity '%s' was not replaced, because it is in a unit of work that has not ended. See 'supervised units' and 'supervised resolve-unit'")
+  NotExecutedException stateInUnit(String entity);
+
+  @Message(id = 8249, value = "%s.%s() cannot have @UnitOfWork, because %s")
+  String misplaced(String bean, String method, String why);
 }

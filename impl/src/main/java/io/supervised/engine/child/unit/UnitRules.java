@@ -30,7 +30,8 @@ public final class UnitRules {
     }
   }
 
-  private static @Nullable String objection(SupervisedBean bean, CallModes modes) {
+  /** The reason why a child cannot take part in units; null if it can. */
+  public static @Nullable String objection(SupervisedBean bean, CallModes modes) {
     if (bean.entity().isEmpty()) {
       return "it is no @SupervisedEntity";
     } else if (bean.state().filter(StateRules::replicatesEachCall).isEmpty()) {

@@ -11,6 +11,7 @@ import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.core.replica.WriteRule;
@@ -442,7 +443,13 @@ public final class SegmentHost implements AutoCloseable {
         new ArrayList<>(children.problems().list(this::exists, children.runningStates()));
     memory.flatMap(MemoryGuard::problem).ifPresent(problems::add);
     failedScans.problem().ifPresent(problems::add);
+    children.unitsInDoubt().problem(this::exists).ifPresent(problems::add);
     return problems;
+  }
+
+  /** The units of work that have not ended at the entities in this node's segments, the oldest first. */
+  public List<OpenUnit> openUnits() {
+    return children.unitsInDoubt().list(this::exists);
   }
 
   /** Never waits for the network, so a name whose replicas are elsewhere counts as that of an evicted child. */

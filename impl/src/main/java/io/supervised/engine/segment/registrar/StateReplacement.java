@@ -68,6 +68,16 @@ public record StateReplacement(SegmentSupervisor segment, String child) {
     return Optional.of(write);
   }
 
+  /** Terminates a suspended entity whose creation an aborted unit of work has promised. */
+  public CompletionStage<WriteOutcome> undoCreation() {
+    return !isResponsible()
+        ? WriteOutcome.LEASE_LOST.completed()
+        : segment
+            .decide(child, name -> name.terminate(DesiredState.NO_OPERATION, true))
+            .thenApply(reply ->
+                reply.kind() == Kind.DONE ? WriteOutcome.REPLICATED : WriteOutcome.LEASE_LOST);
+  }
+
   /** Forgets the child's past restarts, so that it starts promptly, even if it was given up. */
   public void resetBackoff() {
     ChildController controller = segment.controller(child);

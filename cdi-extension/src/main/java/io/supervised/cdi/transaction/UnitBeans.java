@@ -1,0 +1,127 @@
+package io.supervised.cdi.transaction;
+
+import io.supervised.IdempotencyKey;
+import io.supervised.TransactionalState;
+import io.supervised.UnitOfWork;
+import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.commit.CallMode;
+import io.supervised.engine.child.unit.UnitLog;
+import io.supervised.engine.child.unit.UnitRules;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the beans with {@link UnitOfWork} during deployment, and finds the uses that would not give its guarantee. Thread-safe. */
+public final class UnitBeans {
+  private final Set<Class<?>> beans = ConcurrentHashMap.newKeySet();
+
+  /** Takes the class of any enabled bean. */
+  public void see(Class<?> bean) {
+    try {
+      if (bean != UnitInterceptor.class
+          && Declarations.annotationsIn(bean)
+              .map(Annotation::annotationType)
+              .distinct()
+              .anyMatch(kind -> kind == UnitOfWork.class || isAnnotated(kind))) {
+        beans.add(bean);
+      }
+    } catch (LinkageError | TypeNotPresentException optionalLibrary) {
+      TransactionLog.LOG.tracef(optionalLibrary, "the methods of %s cannot be read", bean);
+    }
+  }
+
+  public boolean has(Class<?> bean) {
+    return beans.contains(bean);
+  }
+
+  /** Returns one message for each mistake; {@code severalOwners} tells whether both sides of a network partition run the children. */
+  public List<String> problems(boolean severalOwners) {
+    List<String> problems = new ArrayList<>();
+    for (Class<?> bean : beans) {
+      for (Class<?> type : Declarations.typesOf(bean)) {
+        for (Method method : type.getDeclaredMethods()) {
+          String objection = method.isSynthetic() ? null : objection(bean, method);
+          if (objection != null) {
+            problems.add(UnitLog.LOG.misplaced(bean.getName(), method.getName(), objection));
+          }
+        }
+      }
+    }
+    if (severalOwners && !beans.isEmpty()) {
+      problems.add(UnitLog.LOG.needsSingleOwner());
+    }
+    return problems.stream().distinct().sorted(Comparator.naturalOrder()).toList();
+  }
+
+  private static @Nullable String objection(Class<?> bean, Method method) {
+    if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
+      return isAnnotated(method)
+          ? "it is private or static. Annotate a method that other beans call"
+          : null;
+    }
+    Declarations declared = Declarations.of(bean, method);
+    if (!declared.methods().get(0).equals(method)) {
+      return null; // overridden
+    }
+    boolean intercepted =
+        isAnnotated(bean) || (isAnnotated(method) && !method.getDeclaringClass().isInterface());
+    boolean transactional = find(method, Transactional.class, new HashSet<>())
+        .or(() -> find(bean, Transactional.class, new HashSet<>()))
+        .filter(found -> found.value() != TxType.NEVER && found.value() != TxType.NOT_SUPPORTED)
+        .isPresent();
+    if (EntityType.of(bean).isPresent()) {
+      if (!CallMode.of(bean, method).unit()) {
+        return intercepted
+            ? "an entity needs the annotation itself. Put it on the method or the class"
+            : null;
+      }
+      return transactional
+              && Declarations.annotationsIn(bean).noneMatch(TransactionalState.class::isInstance)
+          ? "its @Transactional rows would commit apart from the unit. Add @TransactionalState to the entity"
+          : null;
+    } else if (!intercepted) {
+      return declared.methods().stream()
+              .anyMatch(each -> each.getDeclaringClass().isInterface()
+                  && (isAnnotated(each) || isAnnotated(each.getDeclaringClass())))
+          ? "CDI ignores the annotation on an interface. Put it on the implementation"
+          : null;
+    } else if (transactional) {
+      return "its @Transactional rows would commit apart from the unit. Move the method to an entity with @TransactionalState";
+    } else if (UnitRules.isAsynchronous(method)) {
+      return "the unit would end before its asynchronous result. Make the method block";
+    }
+    return declared.methods().stream()
+            .flatMap(each -> Stream.of(each.getParameters()))
+            .anyMatch(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))
+        ? "only an entity keeps the @IdempotencyKey of a unit. Pass the key to the entities that the method calls"
+        : null;
+  }
+
+  private static boolean isAnnotated(AnnotatedElement element) {
+    return find(element, UnitOfWork.class, new HashSet<>()).isPresent();
+  }
+
+  /** Also through stereotypes and interceptor bindings. */
+  private static <A extends Annotation> Optional<A> find(
+      AnnotatedElement element, Class<A> wanted, Set<Class<?>> seen) {
+    return Optional.ofNullable(element.getAnnotation(wanted))
+        .or(() -> Stream.of(element.getAnnotations())
+            .map(Annotation::annotationType)
+            .filter(seen::add)
+            .flatMap(kind -> find(kind, wanted, seen).stream())
+            .findFirst());
+  }
+}
