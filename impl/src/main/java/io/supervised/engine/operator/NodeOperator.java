@@ -4,12 +4,15 @@ import io.supervised.ByReference;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.MethodCalls;
 import io.supervised.engine.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,10 @@ public interface NodeOperator {
 
   /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */
   CompletionStage<List<String>> saveStates();
+
+  /** Takes a step of the recording of this node's writes for a backup, if the node is in that epoch. From format level 5. */
+  CompletionStage<RecordedWrites> recordWrites(
+      UUID recording, String epoch, RecordedWrites.Step step);
 
   /** Whether an observer of a durable event of this child runs on this node. From format level 5. */
   CompletionStage<Boolean> isObserving(String child);
@@ -76,6 +83,14 @@ public interface NodeOperator {
 
   /** Retries or discards all parked deliveries of a child in one commit, and returns their number. */
   Optional<Integer> resolveParked(int segment, String child, boolean discard);
+
+  /** The oldest open units of work at the entities of this node: all, or those with that label. From format level 5, like the next two. */
+  List<OpenUnit> units(String label);
+
+  Optional<UnitDecision> unitDecision(int segment, String coordinator, UnitId unit);
+
+  /** Applies or drops what an entity has of a unit, without asking the coordinator, and returns once that is replicated. */
+  Optional<Boolean> endUnit(int segment, String entity, UnitId unit, boolean commit);
 
   /** The result of a manual run; {@code run} is null while it continues. */
   record JobProgress(@Nullable JobRun run) {}

@@ -10,6 +10,7 @@ import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.mailbox.Callee;
+import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Effect.AwaitIdle;
 import io.supervised.engine.core.replica.WriteRule;
@@ -123,15 +124,7 @@ public final class SegmentHost implements AutoCloseable {
         plan, state, events, threads, groups, expiry, () -> memory.flatMap(MemoryGuard::refusal));
 
     this.maintenance = new SegmentMaintenance(
-        segments.values(),
-        plan.hashed(),
-        state,
-        registry,
-        reader,
-        threads,
-        groups,
-        restored,
-        children::isStoreRefusing);
+        segments.values(), plan.hashed(), registry, reader, threads, groups, restored);
   }
 
   private RegistryStorage storageOf(HostedSegment segment) {
@@ -198,6 +191,18 @@ public final class SegmentHost implements AutoCloseable {
 
   public Collection<HostedSegment> held() {
     return segments.values();
+  }
+
+  /** Visits the unacknowledged entries and states of all segments, by registry key. Never blocks. */
+  public void forEachWriteInFlight(BiConsumer<String, ChildEntry> action) {
+    for (HostedSegment segment : held()) {
+      segment
+          .storage()
+          .writes
+          .forEach((child, entry) -> action.accept(reader.key(segment.number, child), entry));
+      segment.pendingWrites.forEachInFlight(
+          (child, state) -> action.accept(segment.states().stateKey(child), state));
+    }
   }
 
   public void setMemoryGuard(MemoryGuard guard) {
@@ -437,7 +442,13 @@ public final class SegmentHost implements AutoCloseable {
         new ArrayList<>(children.problems().list(this::exists, children.runningStates()));
     memory.flatMap(MemoryGuard::problem).ifPresent(problems::add);
     failedScans.problem().ifPresent(problems::add);
+    children.unitsInDoubt().problem(this::exists).ifPresent(problems::add);
     return problems;
+  }
+
+  /** The units of work that have not ended at the entities in this node's segments, the oldest first. */
+  public List<OpenUnit> openUnits() {
+    return children.unitsInDoubt().list(this::exists);
   }
 
   /** Never waits for the network, so a name whose replicas are elsewhere counts as that of an evicted child. */
