@@ -13,6 +13,7 @@ import io.supervised.comparison.row.Row;
 import io.supervised.comparison.row.ScannedPages;
 import io.supervised.comparison.row.Starts;
 import io.supervised.comparison.row.StoredPages;
+import io.supervised.comparison.row.Transfers;
 import io.supervised.comparison.row.WakeUps;
 import io.supervised.comparison.row.WorkloadCalls;
 import java.util.Arrays;
@@ -51,6 +52,11 @@ public final class Comparison {
           Product.JDBC),
       new ManyLives(
           new Workload(Workload.Work.PURGED_LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS)),
+      new Transfers("transfers", new Workload(Workload.Work.TRANSFER, true, ""), Product.HAZELCAST),
+      new Transfers(
+          "production-transfers",
+          new Workload(Workload.Work.TRANSFER, true, DATABASE, Workload.Setup.PARTITIONED_TLS),
+          Product.JDBC),
       new StoredPages(DATABASE),
       new ScannedPages(),
       new IndexedCalls(DATABASE),

@@ -28,6 +28,16 @@ interface Contender {
     throw new UnsupportedOperationException("no lives");
   }
 
+  /** Moves an amount from one counter to another in a serializable transaction, and returns when that has committed. */
+  default void transfer(int from, int to, int amount) throws Exception {
+    throw new UnsupportedOperationException("no transactions");
+  }
+
+  /** How often a transfer has begun on this node, repetitions included; 0 for a product that repeats none. */
+  default long attempts() {
+    return 0;
+  }
+
   /** Subscribes this node to the ticks of all nodes, and returns the way to publish one without waiting for a subscriber. */
   default Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
     throw new UnsupportedOperationException("no topic");

@@ -12,6 +12,8 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.topic.ITopic;
+import com.hazelcast.transaction.TransactionOptions;
+import com.hazelcast.transaction.TransactionalMap;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.BitSet;
@@ -27,6 +29,11 @@ final class HazelcastContender implements Contender {
 
   private static final int PORT = 19_700;
   private static final int BATCH = 1_000;
+
+  /** The transaction log has two backups, like the entries. */
+  private static final TransactionOptions TWO_PHASE = new TransactionOptions()
+      .setTransactionType(TransactionOptions.TransactionType.TWO_PHASE)
+      .setDurability(2);
 
   private final HazelcastInstance node = Hazelcast.newHazelcastInstance(configuration());
   private final IMap<Integer, Object> map = node.getMap("counters");
@@ -109,6 +116,18 @@ final class HazelcastContender implements Contender {
     long paid = map.executeOnKey(number, new Add(1));
     map.delete(number);
     return paid;
+  }
+
+  /** Locks in key order, because Hazelcast ends a deadlock only by a timeout. */
+  @Override
+  public void transfer(int from, int to, int amount) {
+    node.executeTransaction(TWO_PHASE, transaction -> {
+      TransactionalMap<Integer, Long> accounts = transaction.getMap("counters");
+      for (int account : new int[] {Math.min(from, to), Math.max(from, to)}) {
+        accounts.set(account, accounts.getForUpdate(account) + (account == to ? amount : -amount));
+      }
+      return null;
+    });
   }
 
   @Override

@@ -38,12 +38,32 @@ final class JdbcContender extends PooledContender {
 
   @Override
   public long addNow(int counter, int amount) throws SQLException {
-    try (Connection connection = database.getConnection();
-        PreparedStatement select =
+    try (Connection connection = database.getConnection()) {
+      connection.setAutoCommit(false);
+      long value = lockAndAdd(connection, counter, amount);
+      connection.commit();
+      return value;
+    }
+  }
+
+  /** Locks in key order, which avoids deadlocks. */
+  @Override
+  public void transfer(int from, int to, int amount) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      connection.setAutoCommit(false);
+      for (int account : new int[] {Math.min(from, to), Math.max(from, to)}) {
+        lockAndAdd(connection, account, account == to ? amount : -amount);
+      }
+      connection.commit();
+    }
+  }
+
+  private static long lockAndAdd(Connection connection, int counter, int amount)
+      throws SQLException {
+    try (PreparedStatement select =
             connection.prepareStatement("SELECT state FROM counter WHERE id = ? FOR UPDATE");
         PreparedStatement update =
             connection.prepareStatement("UPDATE counter SET state = ? WHERE id = ?")) {
-      connection.setAutoCommit(false);
       select.setInt(1, counter);
       ByteBuffer state;
       try (ResultSet row = select.executeQuery()) {
@@ -54,7 +74,6 @@ final class JdbcContender extends PooledContender {
       update.setBytes(1, state.array());
       update.setInt(2, counter);
       update.executeUpdate();
-      connection.commit();
       return state.getLong(0);
     }
   }

@@ -34,11 +34,13 @@ final class NodeMain {
   private final Contender contender;
   private final Executor requestThreads = Executors.newFixedThreadPool(Workload.IN_FLIGHT);
   private final AtomicInteger lives = new AtomicInteger();
+  private final Teller teller;
   private @Nullable Watch watch;
   private @Nullable Ticks ticks;
 
   private NodeMain(Contender contender) {
     this.contender = contender;
+    this.teller = new Teller(contender, requestThreads);
   }
 
   /** Joins as the node of this product and number in a cluster of that size. */
@@ -73,6 +75,7 @@ final class NodeMain {
     switch (order[0]) {
       case "create" -> contender.create(Integer.parseInt(order[1]), Integer.parseInt(order[2]));
       case "subscribe" -> ticks = new Ticks(Integer.parseInt(order[1]), contender);
+      case "audit" -> teller.audit();
       case "leave" -> contender.leave();
       case "watch" -> watch = new Watch(contender, counters(order[1]));
       default -> {
@@ -90,6 +93,8 @@ final class NodeMain {
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "lives" -> lives.get();
+      case "transfers" -> teller.transfers();
+      case "attempts" -> contender.attempts();
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
       case "pages" -> pages(Integer.parseInt(question[1]));
@@ -122,10 +127,12 @@ final class NodeMain {
 
   private String latency(int inFlight, BitSet counters) throws InterruptedException {
     int[] numbers = counters.stream().toArray();
-    boolean ofLives = Workload.ofThisNode().work().isLife();
+    Workload.Work work = Workload.ofThisNode().work();
     Latency seen = Latency.measure(inFlight, number -> {
-      if (ofLives) {
+      if (work.isLife()) {
         return CompletableFuture.supplyAsync(this::live, requestThreads);
+      } else if (work == Workload.Work.TRANSFER) {
+        return teller.transferAmong(numbers);
       }
       int counter = numbers[(int) (number % numbers.length)];
       return inFlight == 1

@@ -32,6 +32,8 @@ public enum Product {
   private static Contender supervised(Workload.Work work) {
     if (work.isLife()) {
       return new SupervisedLives();
+    } else if (work == Workload.Work.TRANSFER) {
+      return new SupervisedAccounts();
     }
     return work.isTicket() ? new SupervisedTickets() : new SupervisedContender();
   }

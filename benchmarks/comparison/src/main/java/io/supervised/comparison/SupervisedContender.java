@@ -150,8 +150,10 @@ final class SupervisedContender implements Contender {
     }
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
-    // The first scan and the first lives run cold code, while the JIT compilers have priority.
-    if (WORKLOAD.work().isTicket() || WORKLOAD.work().isLife()) {
+    // The first scan, lives and transfers run cold code, while the JIT compilers have priority.
+    if (WORKLOAD.work().isTicket()
+        || WORKLOAD.work().isLife()
+        || WORKLOAD.work() == Workload.Work.TRANSFER) {
       System.setProperty("supervised.call.deadline", "1m");
     }
     if (WORKLOAD.durable()) {

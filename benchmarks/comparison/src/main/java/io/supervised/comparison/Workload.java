@@ -38,6 +38,8 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
     /** The same with tombstones that expire within seconds. */
     PURGED_LIFE,
     BLOCKING,
+    /** An amount that moves from one counter to another, completely or not at all. */
+    TRANSFER,
     /** An entity with three indexed fields. */
     INDEXED_TICKET,
     /** Tickets of each {@code IndexedCalls.Kind}. */

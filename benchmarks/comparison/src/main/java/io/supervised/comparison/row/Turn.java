@@ -79,7 +79,7 @@ record Turn(double median, double p99, double perSecond, double cpuPerCall, int 
     return ofTurns.sorted().toArray()[SUSTAINED_TURNS / 2];
   }
 
-  private static Turn measure(Cluster cluster, int inFlight, BitSet counters) throws IOException {
+  static Turn measure(Cluster cluster, int inFlight, BitSet counters) throws IOException {
     long before = cluster.processorNanos();
     double[] seen = Stream.of(cluster
             .first()

@@ -1,0 +1,86 @@
+package io.supervised.comparison;
+
+import io.supervised.Entities;
+import io.supervised.Keep;
+import io.supervised.SupervisedEntity;
+import io.supervised.Supervisor;
+import io.supervised.UnitOfWork;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+
+/** An entity for each account; a transfer is a unit of work of the account that pays. */
+final class SupervisedAccounts implements Contender {
+  private static final LongAdder ATTEMPTS = new LongAdder();
+
+  private final SeContainer container =
+      SupervisedContender.container(Account.class, SupervisedContender.Database.class);
+  private final Supervisor supervisor = container.select(Supervisor.class).get();
+  private final Entities<Account> accounts = supervisor.entities(Account.class);
+
+  @SupervisedEntity
+  public static class Account {
+    @Inject
+    Entities<Account> accounts;
+
+    @Keep
+    private long balance;
+
+    public long add(int cents) {
+      balance += cents;
+      return balance;
+    }
+
+    @UnitOfWork
+    public void transfer(int to, int cents) {
+      ATTEMPTS.increment();
+      balance -= cents;
+      accounts.get(Integer.toString(to)).add(cents);
+    }
+  }
+
+  @Override
+  public void join(int node, int size) throws Exception {
+    Waiting.until(
+        "a cluster of " + size, () -> supervisor.nodes().size() == size && supervisor.hasQuorum());
+  }
+
+  @Override
+  public void create(int from, int to) {
+    for (int account = from; account < to; account++) {
+      addNow(account, 0);
+    }
+  }
+
+  @Override
+  public CompletionStage<Long> add(int counter, int amount) {
+    return accounts.child(counter).callAsync(account -> account.add(amount));
+  }
+
+  @Override
+  public long addNow(int counter, int amount) {
+    return accounts.get(Integer.toString(counter)).add(amount);
+  }
+
+  @Override
+  public void transfer(int from, int to, int amount) {
+    accounts.get(Integer.toString(from)).transfer(to, amount);
+  }
+
+  @Override
+  public long attempts() {
+    return ATTEMPTS.sum();
+  }
+
+  @Override
+  public BitSet here() {
+    throw new UnsupportedOperationException("accounts are not located");
+  }
+
+  @Override
+  public void leave() {
+    container.close();
+  }
+}
