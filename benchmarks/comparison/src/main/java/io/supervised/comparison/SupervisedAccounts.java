@@ -8,8 +8,10 @@ import io.supervised.UnitOfWork;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
 import java.util.BitSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
 /** An entity for each account; a transfer is a unit of work of the account that pays. */
 final class SupervisedAccounts implements Contender {
@@ -49,8 +51,11 @@ final class SupervisedAccounts implements Contender {
 
   @Override
   public void create(int from, int to) {
-    for (int account = from; account < to; account++) {
-      addNow(account, 0);
+    for (int first = from; first < to; first += Workload.IN_FLIGHT) {
+      IntStream.range(first, Math.min(first + Workload.IN_FLIGHT, to))
+          .mapToObj(account -> add(account, 0).toCompletableFuture())
+          .toList()
+          .forEach(CompletableFuture::join);
     }
   }
 
