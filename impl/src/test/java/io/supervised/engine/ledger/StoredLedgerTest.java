@@ -19,6 +19,8 @@ import io.supervised.engine.child.ledger.ReceiptPage;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.ledger.UnitFacts;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -180,6 +183,23 @@ class StoredLedgerTest {
     assertThat(Ledger.of(record).isFinished()).isFalse();
     assertThat(Ledger.remainderOf(record).life())
         .isEqualTo(new LifeFacts(1_798_625_000_000_007L, 0, false));
+  }
+
+  @Test
+  void a_later_release_reads_an_intent_and_a_decision_in_ledger_format_6() throws Exception {
+    Snapshot record = new Snapshot(0, sample("ledger-6.record"));
+
+    UnitFacts units = Ledger.of(record).units();
+    assertThat(PendingWork.of(record)).isEqualTo(new PendingWork(0, 0, 0, true));
+    assertThat(units.intent().id())
+        .isEqualTo(new UnitId("account/a", 1_798_625_000_000L, new UUID(1, 2), 3));
+    assertThat(units.intent().creates()).isTrue();
+    assertThat(units.intent().next().version()).isEqualTo(4);
+    assertThat(units.intent().next().bytes()).isEqualTo(sample("ledger-5.record"));
+    assertThat(units.decisions())
+        .containsExactly(new UnitFacts.Decision(
+            new UnitId("account/b", 1_798_624_000_000L, new UUID(5, 6), 1),
+            List.of("account/c", "seat/7")));
   }
 
   @Test
