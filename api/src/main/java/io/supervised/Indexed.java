@@ -34,4 +34,20 @@ public @interface Indexed {
 
   /** The maximum number of distinct elements in the indexed collections of one entity. */
   int MAX_ELEMENTS = 25_000;
+
+  /**
+   * Whether a value can belong to only one entity of this type and supervisor. Values are equal as queries compare them, and null is exempt.
+   *
+   * <p>A call that would give a second entity a value is rolled back with a {@link DuplicateValueException}. The check runs when the call or its
+   * {@link UnitOfWork} commits, and costs one query. If it cannot finish within the deadline, the call is rolled back with a
+   * {@link NotExecutedException}. A call that changes no unique value is not checked. A change, deletion or expiry frees a value.
+   *
+   * <p>A release can make an existing field unique. Duplicates that exist by then are reported as a problem, and so are those that no call has
+   * assigned: by a migration, by a callback, or as the initial value of an entity without a {@link Creates} method.
+   *
+   * <p>A unique collection is a definition error, as is a unique field of an entity with a {@link Run} method.
+   *
+   * @return true to refuse duplicates; false by default
+   */
+  boolean unique() default false;
 }

@@ -3,6 +3,7 @@ package io.supervised.rest;
 import io.supervised.CallCycleException;
 import io.supervised.CallDeniedException;
 import io.supervised.ChildConflictException;
+import io.supervised.DuplicateValueException;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
@@ -80,6 +81,7 @@ public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedExce
     } else if (exception instanceof NoSuchChildException) {
       return Status.NOT_FOUND;
     } else if (exception instanceof ChildConflictException
+        || exception instanceof DuplicateValueException
         || exception instanceof IdempotencyConflictException) {
       return Status.CONFLICT;
     } else if (exception instanceof OverloadedException

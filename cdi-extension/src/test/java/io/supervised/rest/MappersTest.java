@@ -5,6 +5,7 @@ import static jakarta.ws.rs.core.Response.Status.INTERNAL_SERVER_ERROR;
 import static jakarta.ws.rs.core.Response.Status.SERVICE_UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.DuplicateValueException;
 import io.supervised.NotExecutedException;
 import io.supervised.QuorumLostException;
 import io.supervised.engine.codec.index.QueryLog;
@@ -31,6 +32,14 @@ class MappersTest {
         .endsWith("\"detail\":\"NotExecutedException\"}");
     assertThat(ProblemDocument.json(INTERNAL_SERVER_ERROR, lost))
         .isEqualTo("{\"status\":500,\"title\":\"Internal Server Error\"}");
+  }
+
+  @Test
+  void a_duplicate_value_is_a_conflict() {
+    assertThat(new SupervisedExceptionMapper()
+            .statusOf(new DuplicateValueException("SUPV08270", "email"))
+            .getStatusCode())
+        .isEqualTo(409);
   }
 
   @Test

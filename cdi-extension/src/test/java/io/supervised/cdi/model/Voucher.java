@@ -29,6 +29,10 @@ public abstract class Voucher {
   @Indexed
   private int amount;
 
+  @Keep
+  @Indexed(unique = true)
+  private Integer code;
+
   @Creates
   public int issue(int added) {
     return topUp(added);
@@ -48,6 +52,10 @@ public abstract class Voucher {
   public int topUp(int added) {
     amount += added;
     return amount;
+  }
+
+  public void label(int wanted) {
+    code = wanted;
   }
 
   public int redeem() {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.DuplicateValueException;
 import io.supervised.Entities;
 import io.supervised.EntityQuery;
 import io.supervised.NoSuchChildException;
@@ -28,7 +29,7 @@ final class VoucherRun {
   private Map<String, Expected> model = new TreeMap<>();
 
   /** {@code edition} is empty until a call of the next release has stored the field. */
-  private record Expected(int amount, Optional<Integer> edition) {}
+  private record Expected(int amount, Optional<Integer> edition, Optional<Integer> code) {}
 
   VoucherRun(ModelCluster cluster) {
     this.cluster = cluster;
@@ -55,13 +56,28 @@ final class VoucherRun {
       case SLOW_OBSERVER -> replaceWhileObserved(id, value);
       default -> throw new IllegalArgumentException(step.toString());
     }
+    if (model.containsKey(id) && step.operation() != Step.Operation.ISSUE_IN_VAIN) {
+      label(id, voucher, value % 2);
+    }
     checkOne(id, value + 1);
   }
 
+  private void label(String id, Voucher voucher, int code) {
+    Expected own = model.get(id);
+    Optional<Integer> wanted = Optional.of(code);
+    if (!own.code().equals(wanted)
+        && model.values().stream().map(Expected::code).anyMatch(wanted::equals)) {
+      assertThatThrownBy(() -> voucher.label(code)).isInstanceOf(DuplicateValueException.class);
+    } else {
+      voucher.label(code);
+      model.put(id, new Expected(own.amount(), own.edition(), wanted));
+    }
+  }
+
   private int add(String id, int added) {
-    Expected before = model.getOrDefault(id, new Expected(0, Optional.empty()));
+    Expected before = model.getOrDefault(id, new Expected(0, Optional.empty(), Optional.empty()));
     Optional<Integer> edition = before.edition().or(() -> edition(id));
-    model.put(id, new Expected(before.amount() + added, edition));
+    model.put(id, new Expected(before.amount() + added, edition, before.code()));
     return before.amount() + added;
   }
 

@@ -25,6 +25,8 @@ import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.loop.NodeClock;
 import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import io.supervised.engine.node.probe.NodeFaults;
+import io.supervised.engine.node.query.ClusterClaims;
+import io.supervised.engine.node.query.DuplicateSearch;
 import io.supervised.engine.node.query.EntityReader;
 import io.supervised.engine.node.query.QueryRunner;
 import io.supervised.engine.node.schedule.Lifecycle.Stage;
@@ -47,6 +49,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -81,11 +84,24 @@ public final class Node {
     this.parts = parts;
     this.queries = new QueryRunner(
         parts.configuration, parts.segments, parts.registrars, parts.lookup, parts.formats);
+    registerUniqueValues();
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);
     parts.lifecycle.everyWhile(
         () -> parts.loop.state().leads(), PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
+  }
+
+  private void registerUniqueValues() {
+    Executor blocking = parts.threads.internalCallbacks();
+    ClusterClaims claims =
+        new ClusterClaims(queries, parts.plan.beans(), parts.host.units(), blocking);
+    parts.host.units().claimThrough(claims);
+    DuplicateSearch duplicates = new DuplicateSearch(parts.loop::state, claims, blocking);
+    if (duplicates.isNeeded()) {
+      parts.lifecycle.every(DuplicateSearch.INTERVAL, duplicates::check);
+      parts.lifecycle.reports(duplicates::problems);
+    }
   }
 
   /** Binds the node's ports and connects to the other nodes, without becoming a member. If it throws, nothing is left open. */

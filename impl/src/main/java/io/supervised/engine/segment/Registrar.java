@@ -58,6 +58,12 @@ public interface Registrar {
   CompletionStage<SegmentMatches> select(Selection selection);
 
   /**
+   * Drops some claims on unique values, takes all or none of some others, and replies once all members know. A conflict has the claims that prevent
+   * it as its detail, and the reply to a request without claims has all. Claims are passed as text. Needs format level 5.
+   */
+  CompletionStage<Reply> claim(String taken, String dropped);
+
+  /**
    * Stops a child and starts it again. Only the current holder remembers the operation: if it is repeated at the next
    * holder, where the child has already started again, the child may restart once more.
    *

@@ -1,5 +1,6 @@
 package io.supervised.engine.segment;
 
+import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
@@ -10,6 +11,7 @@ import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -71,6 +73,11 @@ public interface SegmentStorage {
    */
   default CompletionStage<Optional<Snapshot>> readCommitted(String child, ChildEntry entry) {
     return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  /** The claims of the segment, which are read once under each grant and then changed in place. Completes on the thread of the segments. */
+  default CompletionStage<Set<Claim>> claims() {
+    return CompletableFuture.failedStage(new UnsupportedOperationException("holds no claims"));
   }
 
   /** Whether passivated children are evicted at all. */

@@ -11,6 +11,7 @@ import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.commit.UnitPart;
 import io.supervised.engine.child.delivery.ChildLedger;
 import io.supervised.engine.child.delivery.DeliveryContext;
 import io.supervised.engine.child.entity.CreatingMethods;
@@ -114,7 +115,7 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext, U
     if (mode.pipelined()) {
       host.chains().gateOutput(this::awaitOutput);
     }
-    if (creation.isPending() && !CreatingMethods.existIn(child.bean().type())) {
+    if (creation.isPending() && !hasCreatingMethods()) {
       createImplicitly();
     }
     ReceiptRecorder recorder = receipt == null ? null : new ReceiptRecorder(receipt, method);
@@ -127,8 +128,16 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext, U
               (inUnit, part) -> new CallCommit(this, inUnit, recorder, part),
               () -> instance().invoke(method, arguments));
     }
-    return new CallCommit(this, mode, recorder, null)
+    return new CallCommit(this, mode, recorder, mode.readOnly() ? null : claiming(method))
         .run(() -> child.calls().limitStage(method, mode, instance().invoke(method, arguments)));
+  }
+
+  /** Null unless the entity has a unique field. */
+  private @Nullable UnitPart claiming(@Nullable Method method) {
+    StateKeeper keeper = child.keeper();
+    return keeper != null && keeper.rules().indexed().hasUnique()
+        ? child.units().claiming(method)
+        : null;
   }
 
   /** The entity was started for a unit of work, and any call creates it. */
@@ -144,7 +153,7 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext, U
   public void run(Runnable task) {
     awaitOutput();
     try {
-      new CallCommit(this, CallMode.ofTask(child.bean().type()), null, null).run(() -> {
+      new CallCommit(this, CallMode.ofTask(child.bean().type()), null, claiming(null)).run(() -> {
         instance().run(task);
         return null;
       });
@@ -185,6 +194,11 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext, U
   @Override
   public boolean lendTurn(long pauseNanos, Predicate<UnitId> preferred, long limitNanos) {
     return child.calls().lendTurn(pauseNanos, preferred, limitNanos);
+  }
+
+  @Override
+  public boolean hasCreatingMethods() {
+    return CreatingMethods.existIn(child.bean().type());
   }
 
   @Override

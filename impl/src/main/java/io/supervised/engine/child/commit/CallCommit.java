@@ -56,7 +56,7 @@ public final class CallCommit {
     private HeldReply() {}
   }
 
-  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder, and {@code unit} unless it is in a unit of work. */
+  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder, and {@code unit} unless it is in a unit of work or may change a unique value. */
   public CallCommit(
       CommitContext child,
       CallMode mode,
@@ -200,18 +200,30 @@ public final class CallCommit {
       result.completeExceptionally(expired.forCaller());
       return;
     }
+    Throwable failure = thrown != null ? thrown : objectionToStage();
     try {
-      finish(value, thrown);
+      finish(value, failure);
     } catch (RuntimeException | Error unsaved) {
       end();
       result.completeExceptionally(unsaved);
       return;
     }
     end();
-    if (thrown == null) {
+    if (failure == null) {
       result.complete(value);
     } else {
-      result.completeExceptionally(thrown);
+      result.completeExceptionally(failure);
+    }
+  }
+
+  private @Nullable Throwable objectionToStage() {
+    try {
+      if (unit != null) {
+        unit.stageCompleted();
+      }
+      return null;
+    } catch (RuntimeException | Error refused) {
+      return refused;
     }
   }
 
@@ -340,6 +352,9 @@ public final class CallCommit {
 
   /** Releases the snapshots, and discards the events and the entity that the call has not committed. */
   private void end() {
+    if (unit != null) {
+      unit.ended();
+    }
     events.close();
     if (receipt != null) {
       child.requireKeeper().snapshotLock().release();

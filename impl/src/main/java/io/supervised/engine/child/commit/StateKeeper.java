@@ -7,6 +7,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.state.IndexedFields;
 import io.supervised.engine.child.state.InstanceState;
 import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.StateRules;
@@ -20,6 +21,7 @@ import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -364,6 +366,13 @@ public final class StateKeeper {
   }
 
   // ---- units of work
+
+  /** As {@link IndexedFields#uniqueKeys}, for the running instance. */
+  public Map<String, String> uniqueKeys() {
+    return rules.indexed().hasUnique()
+        ? rules.indexed().uniqueKeys(requireNonNull(subject))
+        : Map.of();
+  }
 
   /** Null unless a unit holds the record. */
   public @Nullable UnitLock unitLock() {

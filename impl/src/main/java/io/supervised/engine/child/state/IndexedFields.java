@@ -2,8 +2,10 @@ package io.supervised.engine.child.state;
 
 import io.supervised.Indexed;
 import io.supervised.Keep;
+import io.supervised.Run;
 import io.supervised.Secret;
 import io.supervised.engine.base.stub.BeanAnnotations;
+import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.UnreadableStateException;
@@ -42,6 +44,9 @@ public final class IndexedFields {
   /** The positions of the indexed collections among the kept fields. */
   private final List<Integer> collections = new ArrayList<>();
 
+  /** The positions of the unique fields among the kept fields, by their positions in the schema. */
+  private final Map<Integer, Integer> unique = new TreeMap<>();
+
   private final IndexSchema schema;
   private volatile @Nullable Object initial;
 
@@ -55,6 +60,9 @@ public final class IndexedFields {
           ? IndexedForm.of(type, adapters).orElse(null)
           : null;
       if (form != null) {
+        if (field.getAnnotation(Indexed.class).unique()) {
+          unique.put(fields.size(), kept.indexOf(field));
+        }
         types.add(type);
         forms.add(form);
         fields.add(describe(field, type, form.plain()));
@@ -102,6 +110,12 @@ public final class IndexedFields {
       return "is @Secret, but queries reveal its value; remove one of the two";
     } else if (field.getName().equals("id")) {
       return "has the name by which a row refers to the entity's id; rename it, with @FormerNames";
+    } else if (field.getAnnotation(Indexed.class).unique()) {
+      if (Collection.class.isAssignableFrom(type.raw())) {
+        return "is a collection, which cannot be unique; remove unique, or make each element an entity";
+      } else if (Declarations.annotationsIn(bean).anyMatch(Run.class::isInstance)) {
+        return "is unique, but a @Run method could change it without a check; remove one of the two";
+      }
     }
     return IndexedForm.of(type, adapters).isPresent()
         ? null
@@ -120,6 +134,27 @@ public final class IndexedFields {
 
   public IndexedForm form(int field) {
     return forms.get(field);
+  }
+
+  public boolean hasUnique() {
+    return !unique.isEmpty();
+  }
+
+  public boolean isUnique(int field) {
+    return unique.containsKey(field);
+  }
+
+  /** The keys of an instance's unique fields, by their names. May run the code of an adapter. */
+  public Map<String, String> uniqueKeys(StateOwner subject) {
+    Map<String, String> keys = new TreeMap<>();
+    unique.forEach((field, kept) -> {
+      IndexedField indexed = schema.fields().get(field);
+      keys.put(
+          indexed.name(),
+          IndexKeys.of(
+              indexed.read(form(field).toPlain().apply(rules.form().field(subject, kept)))));
+    });
+    return keys;
   }
 
   /**

@@ -34,6 +34,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     Verdict verdict;
     try {
       result = invoke(scope, body);
+      scope.claim(node);
       scope.seal();
       verdict = decide(scope.id(), scope.entities());
       if (verdict == Verdict.ABORTED) {
@@ -43,11 +44,13 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     } catch (Exception | Error failed) {
       node.countAbort(failed);
       node.abort(scope.id(), scope.entities());
+      scope.releaseClaims();
       throw failed;
     }
     if (verdict == Verdict.UNDECIDED) {
       throw UnitLog.LOG.undecided(scope.id().coordinator());
     }
+    scope.releaseClaims();
     node.countCommit();
     return result;
   }

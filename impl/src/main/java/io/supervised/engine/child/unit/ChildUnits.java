@@ -30,6 +30,7 @@ public final class ChildUnits {
   private final StateKeeper keeper;
   private final NodeUnits node;
   private final Decisions decisions;
+  private final UniqueValues values;
   private final Coordinator coordinator;
   private final Participant participant;
 
@@ -40,8 +41,9 @@ public final class ChildUnits {
     this.keeper = keeper;
     this.node = node;
     this.decisions = new Decisions(child, context, keeper, node);
-    this.coordinator = new Coordinator(child, context, keeper, node, decisions);
-    this.participant = new Participant(child, context, keeper, node);
+    this.values = new UniqueValues(child, context, keeper, node, decisions);
+    this.coordinator = new Coordinator(child, context, keeper, node, decisions, values);
+    this.participant = new Participant(child, context, keeper, node, values);
   }
 
   /** The instance as a joined call, or a call of a bean with {@link UnitOfWork} methods, sees it. */
@@ -92,6 +94,15 @@ public final class ChildUnits {
     return joined != null
         ? commits.apply(mode.inUnit(false), joined).run(invocation)
         : coordinator.attempt(method, part -> commits.apply(mode.inUnit(true), part), invocation);
+  }
+
+  /** The role of a call outside units that may change a unique value; {@code method} is null for a task. */
+  public UnitPart claiming(@Nullable Method method) {
+    return new ClaimingCall(
+        values,
+        () -> method == null
+            ? node.claims().deadline().toNanos()
+            : node.deadlineNanos(child.bean().type(), method));
   }
 
   /** Has the node look after the lock and the decisions, if there are any. */
@@ -151,7 +162,8 @@ public final class ChildUnits {
 
   /** In this order, because an attempt enters its decision before it ends. */
   private Phase phaseOf(UnitId id) {
-    Phase running = participant.holds(id) ? Phase.OPEN : coordinator.phaseOf(id);
+    Phase running =
+        participant.holds(id) || values.isClaiming(id) ? Phase.OPEN : coordinator.phaseOf(id);
     if (decisions.isAcknowledged(id)) {
       return Phase.COMMITTED;
     }

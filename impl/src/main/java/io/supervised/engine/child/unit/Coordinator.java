@@ -14,6 +14,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class Coordinator {
   private final StateKeeper keeper;
   private final NodeUnits node;
   private final Decisions decisions;
+  private final UniqueValues values;
 
   /** The attempt that has the turn; for any thread. */
   private volatile @Nullable UnitScope open;
@@ -38,12 +40,14 @@ final class Coordinator {
       UnitContext context,
       StateKeeper keeper,
       NodeUnits node,
-      Decisions decisions) {
+      Decisions decisions,
+      UniqueValues values) {
     this.child = child;
     this.context = context;
     this.keeper = keeper;
     this.node = node;
     this.decisions = decisions;
+    this.values = values;
   }
 
   private String name() {
@@ -93,6 +97,7 @@ final class Coordinator {
   }
 
   /** Holds the result until the participants have applied the unit, so that a query sees it. The repetition of a keyed call has made no attempt, and waits for all units. */
+  @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
   private @Nullable Object whenApplied(Method method, @Nullable Object result, UnitId last) {
     CompletableFuture<@Nullable Object> committed = result instanceof CallCommit.HeldReply held
         ? held.thenApply(this::detach)
@@ -138,6 +143,7 @@ final class Coordinator {
     } finally {
       context.mailbox().cancelReservation();
       conclude(scope, failure);
+      values.end(scope);
       open = null;
     }
   }
@@ -163,6 +169,7 @@ final class Coordinator {
   private final class Part implements UnitPart {
     private final UnitScope scope;
     private final Method method;
+    private final Map<String, String> committed = values.committed();
 
     Part(UnitScope scope, Method method) {
       this.scope = scope;
@@ -195,6 +202,8 @@ final class Coordinator {
     /** The unit needs no further lock, so any other one may wait for it. */
     private void decide() {
       if (!scope.isSealed()) {
+        scope.changed(values.since(committed));
+        scope.claim(node);
         scope.seal();
         context.mailbox().cancelReservation();
         keeper.ledger().change(decisions.deciding(scope.id(), scope.entities()));

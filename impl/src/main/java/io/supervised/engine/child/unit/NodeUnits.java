@@ -9,6 +9,8 @@ import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.child.unique.Claim;
+import io.supervised.engine.child.unique.ClaimCluster;
 import io.supervised.engine.child.unit.UnitRequest.Kind;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -52,6 +54,7 @@ public final class NodeUnits {
   private final LongAdder aborts = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
   private volatile @Nullable Transport transport;
+  private volatile @Nullable ClaimCluster claims;
   private volatile boolean severalOwners;
 
   public NodeUnits(ChildThreads threads, FormatGate formats) {
@@ -67,6 +70,21 @@ public final class NodeUnits {
   /** Called before any child starts, if an entity can run on both sides of a network partition. */
   public void refuseForSeveralOwners() {
     severalOwners = true;
+  }
+
+  /** Called before any child starts. */
+  public void claimThrough(ClaimCluster cluster) {
+    claims = cluster;
+  }
+
+  ClaimCluster claims() {
+    return requireNonNull(claims);
+  }
+
+  /** Whether the owner of a claim has replicated the outcome of its attempt, or no longer exists. The stage never fails. */
+  public CompletionStage<Boolean> hasEnded(Claim claim) {
+    return send(claim.owner(), new UnitRequest(Kind.ASK, claim.attempt()))
+        .thenApply(verdict -> verdict != Verdict.UNDECIDED);
   }
 
   void checkAvailable() {

@@ -18,6 +18,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,10 +38,14 @@ final class Participant {
   private final UnitContext context;
   private final StateKeeper keeper;
   private final NodeUnits node;
+  private final UniqueValues values;
   private volatile @Nullable Hold hold;
 
   /** The joined call that has the turn. */
   private @Nullable UnitPart running;
+
+  /** The unique values from before the lock. */
+  private Map<String, String> committed = Map.of();
 
   private static final class Hold {
     final UnitLock lock;
@@ -57,11 +62,17 @@ final class Participant {
     }
   }
 
-  Participant(HostedChild child, UnitContext context, StateKeeper keeper, NodeUnits node) {
+  Participant(
+      HostedChild child,
+      UnitContext context,
+      StateKeeper keeper,
+      NodeUnits node,
+      UniqueValues values) {
     this.child = child;
     this.context = context;
     this.keeper = keeper;
     this.node = node;
+    this.values = values;
     UnitLock inherited = keeper.unitLock();
     if (inherited != null) {
       begin(inherited, 0);
@@ -136,6 +147,7 @@ final class Participant {
     } else if (call.identity() != null) {
       context.compactReceipts();
     }
+    committed = values.committed();
     UnitLock lock = keeper.lock(joined.id());
     if (coordinates) {
       lock.abstain(); // a successor knows no decision, and so aborts
@@ -161,6 +173,7 @@ final class Participant {
         if (result instanceof CompletionStage) {
           throw UnitLog.LOG.cannotInclude("an asynchronous method of child '" + name() + "'");
         }
+        scope.changed(values.since(committed));
         return result;
       } catch (IllegalAccessException
           | InvocationTargetException

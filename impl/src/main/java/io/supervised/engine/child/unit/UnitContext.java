@@ -11,6 +11,9 @@ public interface UnitContext extends CommitContext {
 
   Mailbox mailbox();
 
+  /** Whether only {@code @Creates} methods create the entity. */
+  boolean hasCreatingMethods();
+
   /** As {@link Mailbox#lend}, for the call that runs on this thread. */
   boolean lendTurn(long pauseNanos, Predicate<UnitId> preferred, long limitNanos);
 

@@ -5,10 +5,16 @@ import io.supervised.UnitOfWork;
 import io.supervised.engine.child.commit.CallCommit;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.child.unique.ValueChange;
+import io.supervised.engine.child.unique.ValueCheck;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -26,6 +32,11 @@ public final class UnitScope {
   private final long deadline;
 
   private final Set<String> entities = new LinkedHashSet<>();
+
+  /** The last report on each unique field, by entity and field. */
+  private final Map<List<String>, ValueChange> changes = new LinkedHashMap<>();
+
+  private volatile @Nullable ValueCheck check;
   private UnitId id;
   private @Nullable Throwable failure;
   private boolean sealed;
@@ -108,19 +119,60 @@ public final class UnitScope {
     }
   }
 
-  /** The wire format of a successful joined call: an {@code ArrayList} of its result and the entities that it has called. */
+  /** The wire format of a successful joined call: an {@code ArrayList} of its result, the entities that it has called, and the changes of their unique values. */
   synchronized Object vote(@Nullable Object result) {
     List<@Nullable Object> vote = new ArrayList<>(1 + entities.size());
     vote.add(result);
     vote.addAll(entities);
+    changes.values().forEach(change -> vote.add(change.text()));
     return vote;
   }
 
   /** Reads the {@link #vote} of a call that this method has made, and returns its result. */
   public synchronized @Nullable Object count(Object vote) {
     List<?> parts = (List<?>) vote;
-    parts.subList(1, parts.size()).forEach(entity -> add((String) entity));
+    for (Object part : parts.subList(1, parts.size())) {
+      ValueChange change = ValueChange.parse((String) part);
+      if (change == null) {
+        add((String) part);
+      } else {
+        changed(List.of(change));
+      }
+    }
     return parts.get(0);
+  }
+
+  synchronized void changed(List<ValueChange> reported) {
+    reported.forEach(change -> changes.put(List.of(change.entity(), change.field()), change));
+  }
+
+  private synchronized List<ValueChange> changes() {
+    throwIfFailed();
+    return List.copyOf(changes.values());
+  }
+
+  /** As {@link ValueCheck#check}, for the changes so far. */
+  void claim(NodeUnits node) {
+    claim(node, deadline);
+  }
+
+  void claim(NodeUnits node, long until) {
+    List<ValueChange> all = changes();
+    if (all.stream().anyMatch(ValueChange::takesValue)) {
+      ValueCheck present =
+          Objects.requireNonNullElseGet(check, () -> new ValueCheck(node.claims(), id()));
+      check = present;
+      present.check(all, until);
+    }
+  }
+
+  boolean hasClaims() {
+    return check != null;
+  }
+
+  /** As {@link ValueCheck#release}. */
+  void releaseClaims() {
+    Optional.ofNullable(check).ifPresent(ValueCheck::release);
   }
 
   /** Records the failure of a joined call, and returns what the method gets. An unknown outcome is none of the unit's, which is rolled back anyway. */

@@ -5,6 +5,7 @@ import io.supervised.Token;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
@@ -42,6 +43,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the registry for one held segment. Nothing is evicted while a read is in flight, or its result could revive an older entry.
@@ -66,6 +68,7 @@ final class RegistryStorage implements SegmentStorage {
   final SegmentStates states;
   private final EntityScan entities;
   private final List<Lookup> lookups = new ArrayList<>();
+  private @Nullable CompletableFuture<Set<Claim>> claims;
   private int reads;
   private boolean lookingUp;
   private boolean completing;
@@ -263,6 +266,18 @@ final class RegistryStorage implements SegmentStorage {
           .thenApply(
               safe -> safe && unchanged && mayWrite() ? Optional.of(record) : Optional.empty());
     });
+  }
+
+  @Override
+  public CompletionStage<Set<Claim>> claims() {
+    if (claims == null || claims.isCompletedExceptionally()) {
+      claims = offload(() -> current(() -> Claim.in(registry
+              .readState(reader.key(number, Claim.RECORD), Consistency.ACKNOWLEDGED)
+              .map(record -> record.stateOf(DesiredState.NO_OPERATION))
+              .orElse(Snapshot.NONE))))
+          .toCompletableFuture();
+    }
+    return claims;
   }
 
   @Override

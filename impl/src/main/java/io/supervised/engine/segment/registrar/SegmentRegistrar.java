@@ -3,6 +3,7 @@ package io.supervised.engine.segment.registrar;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
@@ -231,6 +232,11 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return segment.mayDecide()
         ? segment.context().storage().select(selection)
         : CompletableFuture.completedStage(SegmentMatches.UNSETTLED);
+  }
+
+  @Override
+  public CompletionStage<Reply> claim(String taken, String dropped) {
+    return new SegmentClaims(segment).change(Claim.parse(taken), Claim.parse(dropped));
   }
 
   private CompletionStage<Reply> findNow(String child) {
