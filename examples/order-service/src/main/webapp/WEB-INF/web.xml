@@ -3,8 +3,9 @@
   <!-- These constraints ask for a login. The entities check roles themselves, whoever calls them. -->
   <security-constraint>
     <web-resource-collection>
-      <web-resource-name>Orders</web-resource-name>
+      <web-resource-name>Orders and profiles</web-resource-name>
       <url-pattern>/orders/*</url-pattern>
+      <url-pattern>/customers/*</url-pattern>
     </web-resource-collection>
     <auth-constraint>
       <role-name>customer</role-name>

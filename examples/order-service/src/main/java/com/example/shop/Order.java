@@ -10,6 +10,7 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import io.supervised.UnitOfWork;
 import io.supervised.event.Durable;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.event.Event;
@@ -109,6 +110,21 @@ public class Order {
     } else {
       become(Status.OUT_OF_STOCK);
     }
+  }
+
+  /**
+   * Replaces the item before the payment. The order and both stocks change together, so the customer
+   * keeps the old reservation if the new item is out of stock. Repeating the call changes nothing.
+   */
+  @UnitOfWork
+  @RolesAllowed("**")
+  public Summary change(Item wanted) {
+    expectCustomer();
+    expect(Status.AWAITING_PAYMENT);
+    stocks.get(item.sku()).putBack(item.quantity());
+    stocks.get(wanted.sku()).take(wanted.quantity());
+    item = wanted;
+    return summary();
   }
 
   /** Records the payment. A retry with the same key returns the same receipt. */

@@ -77,6 +77,14 @@ public class OrderResource {
     return orders.get(id).place(item);
   }
 
+  @PUT
+  @Path("{id}/item")
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Order.Summary change(
+      @PathParam("id") @Identifier String id, @NotNull @Valid Order.Item item) {
+    return existing(id).change(item);
+  }
+
   @GET
   @Path("{id}")
   public Order.Summary get(@PathParam("id") @Identifier String id) {

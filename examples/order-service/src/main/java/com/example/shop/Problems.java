@@ -23,7 +23,7 @@ public final class Problems {
         .build();
   }
 
-  /** Failed calls, for example 503 without a quorum and 409 for a reused key. */
+  /** Failed calls, for example 503 without a quorum and 409 for a reused key or a duplicate value. */
   @Provider
   public static class FailedCall extends SupervisedExceptionMapper {}
 
@@ -39,6 +39,14 @@ public final class Problems {
   public static class WrongStatus implements ExceptionMapper<OrderStatusException> {
     @Override
     public Response toResponse(OrderStatusException exception) {
+      return response(409, exception.getMessage());
+    }
+  }
+
+  @Provider
+  public static class OutOfStock implements ExceptionMapper<OutOfStockException> {
+    @Override
+    public Response toResponse(OutOfStockException exception) {
       return response(409, exception.getMessage());
     }
   }

@@ -70,6 +70,21 @@ public class Stock {
     available += release.quantity();
   }
 
+  /** Reserves units at once, for the unit of work of {@link Order#change}. */
+  @RolesAllowed("**")
+  public void take(int quantity) {
+    if (quantity > available) {
+      throw new OutOfStockException(self.id(), available);
+    }
+    available -= quantity;
+  }
+
+  /** Releases units at once, for the same unit of work. */
+  @RolesAllowed("**")
+  public void putBack(int quantity) {
+    available += quantity;
+  }
+
   /** Runs again if its node dies after the database has committed, so the row has the receipt as its key. */
   @Receive
   @Transactional

@@ -73,6 +73,43 @@ class HttpTest {
     assertEquals("{\"rows\":[]}", expect(200, "GET", "orders/own/search?status=CANCELLED", "", ""));
     expect(400, "GET", "orders/own/search?from=1", "", "");
     assertEquals("{\"available\":7}", expect(200, "GET", "stock/tea", "", ""));
+
+    an_order_changes_with_both_stocks_or_not_at_all(cluster);
+    an_address_belongs_to_one_customer(cluster);
+  }
+
+  private void an_order_changes_with_both_stocks_or_not_at_all(TestCluster cluster)
+      throws Exception {
+    expect(200, "POST", "stock/milk", "delivery-1", "{\"quantity\":5}");
+    expect(200, "PUT", "orders/3", "", "{\"sku\":\"tea\",\"quantity\":2}");
+    cluster.awaitDeliveries();
+
+    expect(409, "PUT", "orders/3/item", "", "{\"sku\":\"milk\",\"quantity\":6}");
+    expect(409, "PUT", "orders/3/item", "", "{\"sku\":\"unknown\",\"quantity\":1}");
+    expect(409, "PUT", "orders/1/item", "", "{\"sku\":\"milk\",\"quantity\":1}");
+    expect(404, "PUT", "orders/2/item", "", "{\"sku\":\"milk\",\"quantity\":1}");
+    assertEquals("{\"available\":5}", expect(200, "GET", "stock/tea", "", ""));
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      expect(200, "PUT", "orders/3/item", "", "{\"sku\":\"milk\",\"quantity\":4}");
+    }
+    assertEquals("{\"available\":7}", expect(200, "GET", "stock/tea", "", ""));
+    assertEquals("{\"available\":1}", expect(200, "GET", "stock/milk", "", ""));
+  }
+
+  private void an_address_belongs_to_one_customer(TestCluster cluster) throws Exception {
+    Customer ada = cluster.node(0).supervisor().entities(Customer.class).get("ada");
+    ada.changeEmail("shop@example.com");
+
+    expect(409, "PUT", "customers/me", "", "{\"email\":\"Shop@example.com\"}");
+    expect(400, "PUT", "customers/me", "", "{\"email\":\"shop\"}");
+    expect(404, "GET", "customers/me", "", "");
+
+    ada.changeEmail("ada@example.com");
+    for (int attempt = 0; attempt < 2; attempt++) {
+      expect(204, "PUT", "customers/me", "", "{\"email\":\"Shop@example.com\"}");
+    }
+    assertEquals("{\"email\":\"shop@example.com\"}", expect(200, "GET", "customers/me", "", ""));
   }
 
   private String expect(int status, String method, String path, String key, String json)

@@ -38,8 +38,10 @@ public final class Main {
       return Set.of(
           OrderResource.class,
           StockResource.class,
+          CustomerResource.class,
           Problems.FailedCall.class,
           Problems.WrongStatus.class,
+          Problems.OutOfStock.class,
           Problems.InvalidRequest.class,
           Problems.UnreadableBody.class);
     }

@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
@@ -31,6 +32,10 @@ class OrderTest {
     cluster.awaitDeliveries();
     Order.Summary paid = order(node, "paid").pay("payment-1");
     assertEquals(5, tea(node).available());
+    Order unpaid = order(node, "unpaid");
+    assertThrows(OutOfStockException.class, () -> unpaid.change(new Order.Item("tea", 9)));
+    unpaid.change(new Order.Item("tea", 8));
+    assertEquals(0, tea(node).available());
 
     TestNode host = cluster.nodeOf("order/unpaid");
     host.kill();
