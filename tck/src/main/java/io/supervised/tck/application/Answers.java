@@ -4,6 +4,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
+import io.supervised.tck.application.unit.SavingsOffice;
 import io.supervised.tck.library.Stowaway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,6 +42,9 @@ public class Answers {
   @Inject
   Tracking tracking;
 
+  @Inject
+  SavingsOffice savings;
+
   public String answer(String question) {
     int space = question.indexOf(' ');
     return space < 0
@@ -75,6 +79,7 @@ public class Answers {
       case "nodeFor" -> supervisor.nodeFor(name).map(ClusterNode::name).orElse("");
       case "entities" -> office.perform(name);
       case "tracking" -> tracking.perform(name);
+      case "savings" -> savings.perform(name);
       case "events" -> newsroom.perform(name);
       case "restart" -> restarted(name);
       case "move" -> moved(name);

@@ -8,6 +8,7 @@ enum Subject {
   ORDER_SERVICE("Order service", """
       `OrderServiceTest` deploys the WAR of the [order service](../../examples/order-service/README.md), with a few added probe classes, on two nodes and PostgreSQL. It reads the settings and the server's recipe from [Going to production](../operations/production.md). It adds only the node's name, address and ports, the users, a short payment timeout, and the durability of one probe. A server without a row has no complete run yet.
 
+      * The **unit** columns commit and roll back units of work that an entity begins, that an ordinary bean begins, and that include JPA rows. A duplicate of a **unique value** must give the status 409.
       * The **user** columns check the name and the roles that reach a local and a remote child, for an anonymous caller, a customer and a manager.
       * **Redeploy, stop and kill** happen while clients place and pay orders, and book rows with `@TransactionalState`. Afterwards, the test checks every change that was acknowledged. Clients repeat a request after a 503 or 504.
       * The **final balance** requires that reminders have cancelled all unpaid orders, and that the stock and the table of sales agree with the paid ones.

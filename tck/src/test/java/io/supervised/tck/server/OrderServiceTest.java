@@ -3,6 +3,7 @@ package io.supervised.tck.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.tck.Eventually;
+import io.supervised.tck.UnitScenario;
 import io.supervised.tck.server.ShopClient.Reply;
 import io.supervised.tck.server.ShopClient.Request;
 import java.io.IOException;
@@ -15,8 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -241,6 +244,83 @@ class OrderServiceTest {
 
   @Test
   @Order(8)
+  @Shows(Check.SHOP_ENTITY_UNIT)
+  void an_order_changes_with_both_stocks_or_not_at_all() {
+    UnitScenario.ofEntity(savings(a), savings(b));
+    for (ShopClient node : List.of(a.as(CUSTOMER), b.as(CUSTOMER))) {
+      assertThat(IntStream.range(0, 10)
+              .anyMatch(attempt -> changesInTime(node, "changed-" + node.port() + "-" + attempt)))
+          .as("an order was changed before its payment timeout")
+          .isTrue();
+    }
+  }
+
+  /** Returns false if the payment timeout has come first, as it may on a busy machine. */
+  private boolean changesInTime(ShopClient customer, String order) {
+    String held = order + "-held";
+    String wanted = order + "-wanted";
+    a.as(MANAGER).send(Request.restock(held, 10)).ok();
+    a.as(MANAGER).send(Request.restock(wanted, 5)).ok();
+    customer.send(Request.place(order, held, 3)).ok();
+    Eventually.holds(() -> assertThat(status(order)).isNotEqualTo("RESERVING"));
+    Reply refused = customer.send(Request.change(order, wanted, 6));
+    Reply changed = customer.send(Request.change(order, wanted, 4));
+    Reply paid = customer.send(Request.pay(order, "payment"));
+    if (paid.body().contains("CANCELLED")) {
+      return false;
+    }
+    assertReply(refused, 409, "has only 5");
+    assertThat(changed.member("sku")).isEqualTo(wanted);
+    assertThat(paid.member("sku")).isEqualTo(wanted);
+    assertThat(b.get("stock/" + held).member("available")).isEqualTo("10");
+    assertThat(b.get("stock/" + wanted).member("available")).isEqualTo("1");
+    return true;
+  }
+
+  @Test
+  @Order(9)
+  @Shows(Check.SHOP_BEAN_UNIT)
+  void the_unit_of_a_bean_commits_or_rolls_back_as_a_whole() {
+    UnitScenario.ofBean(savings(a), savings(b));
+  }
+
+  private static UnaryOperator<String> savings(ShopClient node) {
+    return command -> node.send(Request.savings(command)).ok();
+  }
+
+  @Test
+  @Order(10)
+  @Shows(Check.SHOP_UNIT_ROWS)
+  void rows_commit_and_roll_back_with_a_unit() {
+    assertThat(savings(a).apply("open/wages/0")).isEqualTo("done");
+    String payroll = "units/payroll/wages/";
+    assertThat(a.get(payroll + "commit").ok()).isEqualTo("returned 1 1 1");
+    for (ShopClient node : List.of(a, b)) {
+      assertThat(node.get(payroll + "throw").ok()).isEqualTo("threw 1 1 1");
+      assertThat(node.get(payroll + "refuse").ok()).isEqualTo("threw 1 1 1");
+      assertThat(node.get(payroll + "setRollbackOnly").ok()).isEqualTo("returned 1 1 1");
+    }
+    assertThat(b.get(payroll + "commit").ok()).isEqualTo("returned 2 2 2");
+  }
+
+  @Test
+  @Order(11)
+  @Shows(Check.SHOP_UNIQUE)
+  void the_address_of_another_customer_is_a_conflict() {
+    UnitScenario.uniqueValues(savings(a), savings(b));
+    assertReply(a.as(MANAGER).send(Request.email("shop@example.com")), 204, "");
+    for (ShopClient node : List.of(a.as(CUSTOMER), b.as(CUSTOMER))) {
+      assertReply(node.send(Request.email("Shop@example.com")), 409, "\"status\":409");
+      assertReply(node.get("customers/me"), 404, "no profile");
+    }
+    assertReply(b.as(MANAGER).send(Request.email("ada@example.com")), 204, "");
+    assertReply(b.as(CUSTOMER).send(Request.email("Shop@example.com")), 204, "");
+    assertReply(a.as(CUSTOMER).get("customers/me"), 200, "shop@example.com");
+    assertThat(a.get("customers/me").status()).isEqualTo(401);
+  }
+
+  @Test
+  @Order(12)
   @Shows(Check.SHOP_HTTP_USER)
   void a_request_calls_as_its_user() {
     assertRights("rights/http");
@@ -260,7 +340,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(9)
+  @Order(13)
   @Shows(Check.SHOP_SOCKET_USER)
   void a_web_socket_calls_as_the_user_of_its_handshake() throws Exception {
     for (Map.Entry<String, String> user : RIGHTS) {
@@ -270,14 +350,14 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(10)
+  @Order(14)
   @Shows(Check.SHOP_EJB_USER)
   void a_session_bean_calls_as_its_caller() {
     assertRights("rights/ejb");
   }
 
   @Test
-  @Order(11)
+  @Order(15)
   @Shows(Check.SHOP_REMINDER_USER)
   void a_reminder_is_anonymous_outside_a_block_that_names_a_user() {
     RIGHTS.forEach(user -> assertThat(seenByHandler("reminder", user.getKey()))
@@ -285,7 +365,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(12)
+  @Order(16)
   @Shows(Check.SHOP_MESSAGE_USER)
   void a_reliable_message_calls_as_the_user_who_sent_it() {
     RIGHTS.forEach(
@@ -300,7 +380,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(13)
+  @Order(17)
   @Shows(Check.SHOP_REDEPLOY)
   void a_redeployment_loses_nothing() throws Exception {
     underLoad(
@@ -319,7 +399,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(14)
+  @Order(18)
   @Shows(Check.SHOP_STOP_ONE)
   void stopping_one_server_loses_nothing() throws Exception {
     underLoad(
@@ -333,7 +413,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(15)
+  @Order(19)
   @Shows(Check.SHOP_STOP_ALL)
   void stopping_all_servers_loses_nothing() throws Exception {
     underLoad(
@@ -353,7 +433,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(16)
+  @Order(20)
   @Shows(Check.SHOP_KILL)
   void killing_a_server_loses_nothing_that_was_acknowledged() throws Exception {
     for (int kill = 0; kill < KILLS; kill++) {
@@ -365,7 +445,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(17)
+  @Order(21)
   @Shows(Check.SHOP_BALANCE)
   void reminders_and_messages_settle_every_order_once() {
     List<String> orders = Pattern.compile("[\\da-f-]{36}")
@@ -393,7 +473,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(18)
+  @Order(22)
   @Shows(Check.SHOP_DURABLE_EVENTS)
   void the_history_has_each_change_of_a_paid_order_once() {
     Deque<String> unchecked = new ArrayDeque<>(acknowledged.paidOrders());
@@ -409,7 +489,7 @@ class OrderServiceTest {
   }
 
   @Test
-  @Order(19)
+  @Order(23)
   @Shows(Check.SHOP_LIFETIME)
   void children_run_only_while_their_module_and_its_database_do() throws IOException {
     Lifetimes.assertNoFailure(nodes);

@@ -24,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Customers of both {@linkplain ShopRelease releases}, one for each kind of change, who place, pay and ship orders until they are closed.
+ * Customers of both {@linkplain ShopRelease releases}, one for each kind of change, who place, pay and ship orders and transfer money until they are closed.
  * Each request goes to a random node. A failure is recorded and ends its order, so that one run shows all failures.
  */
 final class ReleaseLoad implements AutoCloseable {
@@ -46,6 +46,7 @@ final class ReleaseLoad implements AutoCloseable {
   private static final Duration THINK_TIME = Duration.ofMillis(150);
 
   private final LoadBalancer balancer;
+  private final ReleaseTransfers transfers;
   private final List<CompletableFuture<Void>> customers = new ArrayList<>();
 
   /** The values of each completed order, by their names in its details. */
@@ -60,6 +61,7 @@ final class ReleaseLoad implements AutoCloseable {
 
   ReleaseLoad(LoadBalancer balancer) {
     this.balancer = balancer;
+    this.transfers = new ReleaseTransfers(balancer);
     for (Change change : Change.values()) {
       customers.add(CompletableFuture.runAsync(
           () -> shop(change), task -> new Thread(task, "customer").start()));
@@ -74,6 +76,7 @@ final class ReleaseLoad implements AutoCloseable {
       balancer.session(() -> {
         recordingFailure(() -> order(id, change));
         recordingFailure(() -> addToCart("cart-" + change + "-" + cart, callsByRelease[cart]));
+        recordingFailure(transfers::transfer);
       });
       ended.incrementAndGet();
     }
@@ -162,8 +165,9 @@ final class ReleaseLoad implements AutoCloseable {
     }
   }
 
-  /** Reads all orders through one node, and returns how many values it has compared. */
+  /** Checks the accounts, reads all orders through one node, and returns how many of their values it has compared. */
   int checkAll(Target target) {
+    recordingFailure(transfers::assertKept);
     AtomicInteger compared = new AtomicInteger();
     acknowledged.keySet().parallelStream()
         .forEach(id -> recordingFailure(() -> compared.addAndGet(check(target, id))));

@@ -7,11 +7,13 @@ import io.supervised.tck.EventScenario;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.Proves;
 import io.supervised.tck.TrackingScenario;
+import io.supervised.tck.UnitScenario;
 import io.supervised.tck.application.Diary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -179,6 +181,31 @@ class ServerTest {
 
   @Test
   @Order(10)
+  @Shows(Check.ENTITY_UNIT)
+  void the_unit_of_an_entity_commits_or_rolls_back_as_a_whole() {
+    UnitScenario.ofEntity(savings(a), savings(b));
+  }
+
+  @Test
+  @Order(11)
+  @Shows(Check.BEAN_UNIT)
+  void the_unit_of_a_bean_commits_or_rolls_back_as_a_whole() {
+    UnitScenario.ofBean(savings(a), savings(b));
+  }
+
+  @Test
+  @Order(12)
+  @Shows(Check.UNIQUE)
+  void a_unique_value_has_one_owner() {
+    UnitScenario.uniqueValues(savings(a), savings(b));
+  }
+
+  private static UnaryOperator<String> savings(ServerNode node) {
+    return command -> node.answer("savings " + command);
+  }
+
+  @Test
+  @Order(13)
   @Shows(Check.EVENTS)
   @Proves("cluster-events: they reach the observers of both servers, after the commit")
   void cluster_wide_events_reach_both_nodes() {
@@ -186,7 +213,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(11)
+  @Order(14)
   @Shows(Check.CONTEXT)
   @Proves("servers: a call has the application's class loader and a request of its own")
   void calls_have_class_loader_and_request() {
@@ -197,7 +224,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(12)
+  @Order(15)
   @Shows(Check.NAMING)
   @Proves("servers: calls and observers find the application's JNDI names")
   void calls_and_observers_find_names() {
@@ -215,7 +242,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(13)
+  @Order(16)
   @Shows(Check.EXECUTOR)
   @Proves(
       "servers: code of children runs on the executor of the server that the configuration names")
@@ -225,7 +252,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(14)
+  @Order(17)
   @Shows(Check.HEALTH)
   @Proves("servers: the probes of a node are among those of its server")
   void servers_ask_for_the_health_of_their_nodes() {
@@ -239,7 +266,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(15)
+  @Order(18)
   @Shows(Check.TELEMETRY)
   @Proves("servers: metrics of a node are among those of its server, and a call from one server to"
       + " another is one trace")
@@ -260,7 +287,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(16)
+  @Order(19)
   @Shows(Check.TWO_APPLICATIONS)
   @Proves("servers: two applications in one server are two independent members")
   void a_second_application_has_a_cluster_of_its_own() throws IOException {
@@ -268,7 +295,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(17)
+  @Order(20)
   @Shows(Check.EAR)
   @Proves("servers: an EAR has the library in its lib folder")
   void an_ear_has_the_library_in_its_lib_folder() throws IOException {
@@ -297,7 +324,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(18)
+  @Order(21)
   @Shows(Check.REDEPLOY)
   @Proves(
       "servers: an undeployed application leaves nothing behind, and rejoins when it is deployed"
@@ -332,7 +359,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(19)
+  @Order(22)
   @Shows(Check.TERMINATE)
   @Proves(
       "servers: servers that are asked to end, one after the other, leave in order: no call fails"
@@ -343,7 +370,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(20)
+  @Order(23)
   @Shows(Check.LIFETIME)
   void children_run_only_while_their_module_does() throws IOException {
     Lifetimes.assertNoFailure(List.of(a, b));
@@ -351,7 +378,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(21)
+  @Order(24)
   @Shows(Check.KILL)
   @Proves("servers: children of a server that is killed run elsewhere and answer")
   void children_of_a_killed_server_run_elsewhere() {
@@ -364,7 +391,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(22)
+  @Order(25)
   @Shows(Check.SERVER_WIDE)
   @Proves("servers: the all-in-one jar can be put where all applications of a server see it")
   void one_jar_serves_all_applications() throws IOException {

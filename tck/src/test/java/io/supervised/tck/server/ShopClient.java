@@ -93,6 +93,20 @@ record ShopClient(int port, String user) {
           "{\"sku\":\"%s\",\"quantity\":%d}".formatted(sku, quantity));
     }
 
+    static Request change(String order, String sku, int quantity) {
+      return new Request(
+          "PUT", "orders/" + order + "/item", "", place(order, sku, quantity).json());
+    }
+
+    static Request email(String address) {
+      return new Request("PUT", "customers/me", "", "{\"email\":\"" + address + "\"}");
+    }
+
+    /** A command for {@code SavingsOffice}. */
+    static Request savings(String command) {
+      return get("units/savings?q=" + command);
+    }
+
     static Request pay(String order, String key) {
       return new Request("POST", "orders/" + order + "/payment", key, "");
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.tck.application.unit.Savings;
 import io.supervised.tck.application.web.bank.Purse;
 import io.supervised.tck.lifetime.ModuleProbe;
 import io.supervised.tck.shop.Checkout;
@@ -46,6 +47,7 @@ final class ShopWar {
       addFiles(SOURCES.resolve("webapp"), "", out);
       ClassFiles.besides(Checkout.class).addTo(out, CLASSES, file -> true);
       ClassFiles.besides(ModuleProbe.class).addTo(out, CLASSES, file -> true);
+      ClassFiles.besides(Savings.class).addTo(out, CLASSES, file -> true);
       ClassFiles.besides(Purse.class)
           .addTo(out, CLASSES, file -> file.matches(".*/(Account|Payments|Purse)\\.class"));
       addLibraries(out);

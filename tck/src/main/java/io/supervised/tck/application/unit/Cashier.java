@@ -1,0 +1,34 @@
+package io.supervised.tck.application.unit;
+
+import io.supervised.Entities;
+import io.supervised.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An ordinary bean, whose units of work the container's interceptor begins. */
+@ApplicationScoped
+@SuppressWarnings("NullAway.Init") // injected
+public class Cashier {
+
+  @Inject
+  Entities<Savings> accounts;
+
+  /** Credits first, so that an overdraft has the other account to undo. */
+  @UnitOfWork
+  public void transfer(String from, String to, int cents) {
+    accounts.get(to).add(cents);
+    accounts.get(from).add(-cents);
+  }
+
+  /** The balances at one moment. */
+  @UnitOfWork
+  public List<Integer> balances(List<String> ids) {
+    List<Integer> balances = new ArrayList<>();
+    for (String id : ids) {
+      balances.add(accounts.get(id).balance());
+    }
+    return balances;
+  }
+}
