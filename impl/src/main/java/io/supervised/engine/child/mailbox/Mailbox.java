@@ -129,7 +129,11 @@ public final class Mailbox {
       if (reservation != null && reservation.refuses(delivery)) {
         return Refusal.CONFLICT;
       }
-      if (isFull() && refusable && !delivery.settlesUnit()) {
+      // The calls that fill the mailbox may be waiting for the unit that holds it.
+      if (isFull()
+          && refusable
+          && !delivery.settlesUnit()
+          && (reservation == null || !reservation.admits(delivery))) {
         return Refusal.OVERLOADED;
       }
       if (isHeld() && !delivery.endsCall()) {

@@ -158,14 +158,15 @@ public final class ChildUnits {
     return running == null ? Phase.UNKNOWN : running;
   }
 
-  /** Gives a verdict that rests on what the record lacks, once no other record can take its place. An entity that does not exist cannot write, but soon has a tombstone. */
+  /** Gives a verdict that rests on what the record lacks, once no other record can take its place. An entity that does not exist cannot write, but soon has a tombstone. A final checkpoint may lack what a transaction has committed. */
   private CompletionStage<Verdict> afterFence(Supplier<Verdict> verdict) {
-    Supplier<CompletionStage<Verdict>> fence = () -> context.creation().isPending()
-        ? Verdict.UNDECIDED.now()
-        : keeper
-            .replication()
-            .fence()
-            .thenApply(outcome -> outcome.isSafe() ? verdict.get() : Verdict.UNDECIDED);
+    Supplier<CompletionStage<Verdict>> fence =
+        () -> context.creation().isPending() || keeper.isFrozen()
+            ? Verdict.UNDECIDED.now()
+            : keeper
+                .replication()
+                .fence()
+                .thenApply(outcome -> outcome.isSafe() ? verdict.get() : Verdict.UNDECIDED);
     // Outside the turn, the write could overtake the row of an open transaction.
     return child.bean().hasTransactionalState()
         ? UnitTask.submit(child, Verdict.UNDECIDED, fence)

@@ -132,7 +132,7 @@ final class ReplicatingStateWriter implements StateWriter {
       restoredVersion = null;
     }
     lastRecord = state;
-    boolean stored = state.hasSameContent(archived);
+    boolean stored = !changed && state.hasSameContent(archived); // a fence needs a real write
     if (!stored) {
       archived = null;
     }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.ledger.JoinedCall;
+import io.supervised.engine.child.ledger.UnitId;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
@@ -47,6 +50,23 @@ class MailboxTest {
       mailbox.add(call(name));
     }
     assertThat(events).containsExactly("four: OVERLOADED");
+  }
+
+  @Test
+  void the_unit_that_holds_a_full_mailbox_can_continue() {
+    UnitId holder = new UnitId("coordinator", 0, new UUID(0, 0), 1);
+    mailbox.reserve(new Reservation(holder::equals, other -> false));
+    for (String name : List.of("one", "two", "three", "four")) {
+      mailbox.add(call(name));
+    }
+    mailbox.add(new Call("joined", () -> {}) {
+      @Override
+      public JoinedCall joins() {
+        return new JoinedCall(holder, false, 1);
+      }
+    });
+    threads.forEach(Runnable::run);
+    assertThat(events).containsExactly("four: OVERLOADED", "joined");
   }
 
   @Test
