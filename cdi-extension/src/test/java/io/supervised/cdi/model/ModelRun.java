@@ -251,7 +251,8 @@ final class ModelRun {
       case RESTART -> needsChild(name, () -> node.restartChild(name));
       case MOVE ->
         needsChild(name, () -> node.move(name, cluster.node(value).localNode().name()));
-      case ISSUE, ISSUE_IN_VAIN, TOP_UP, REDEEM, SLOW_OBSERVER -> vouchers.perform(step);
+      case ISSUE, ISSUE_IN_VAIN, TOP_UP, PASS_ON, PASS_ON_IN_VAIN, REDEEM, SLOW_OBSERVER ->
+        vouchers.perform(step);
       case PASSIVATE -> passivate(node);
       case JOIN -> cluster.join();
       case LEAVE -> {

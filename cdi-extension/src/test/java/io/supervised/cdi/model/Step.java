@@ -60,6 +60,8 @@ record Step(Operation operation, String child, int value) {
     ISSUE,
     ISSUE_IN_VAIN,
     TOP_UP,
+    PASS_ON,
+    PASS_ON_IN_VAIN,
     REDEEM,
     SLOW_OBSERVER,
     PASSIVATE,
@@ -120,6 +122,8 @@ record Step(Operation operation, String child, int value) {
         Operation.ISSUE,
         Operation.ISSUE_IN_VAIN,
         Operation.TOP_UP,
+        Operation.PASS_ON,
+        Operation.PASS_ON_IN_VAIN,
         Operation.REDEEM);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < VOUCHER_STEPS_PER_PHASE; i++) {

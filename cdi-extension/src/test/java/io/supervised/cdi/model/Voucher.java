@@ -6,6 +6,7 @@ import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
+import io.supervised.UnitOfWork;
 import io.supervised.event.Durable;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
@@ -48,6 +49,22 @@ public abstract class Voucher {
   public int topUp(int added) {
     amount += added;
     return amount;
+  }
+
+  /** Issues or tops up both vouchers in a unit of work. */
+  @Creates
+  @UnitOfWork
+  public int passOn(String other, int added, boolean inVain) {
+    topUp(added);
+    supervisor.entities(type()).get(other).issue(added);
+    if (inVain) {
+      throw new IllegalStateException("rejected");
+    }
+    return amount;
+  }
+
+  private Class<? extends Voucher> type() {
+    return this instanceof Next ? Next.class : First.class;
   }
 
   public int redeem() {

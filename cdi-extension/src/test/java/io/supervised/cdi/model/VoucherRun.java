@@ -51,11 +51,30 @@ final class VoucherRun {
       case ISSUE_IN_VAIN ->
         assertThatThrownBy(() -> voucher.issueInVain(value)).hasMessageEndingWith("rejected");
       case TOP_UP -> callExisting(id, () -> voucher.topUp(value), () -> add(id, value));
+      case PASS_ON, PASS_ON_IN_VAIN ->
+        passOn(id, value, step.operation() == Step.Operation.PASS_ON_IN_VAIN);
       case REDEEM -> callExisting(id, voucher::redeem, () -> model.remove(id).amount());
       case SLOW_OBSERVER -> replaceWhileObserved(id, value);
       default -> throw new IllegalArgumentException(step.toString());
     }
     checkOne(id, value + 1);
+  }
+
+  /** The other voucher is one of the map, or a new one for every third value. */
+  private void passOn(String id, int value, boolean inVain) {
+    List<String> others = model.keySet().stream()
+        .filter(other -> !other.equals(id) && !other.equals("unused"))
+        .toList();
+    String other =
+        others.isEmpty() || value % 3 == 0 ? id + "-gift" : others.get(value % others.size());
+    Voucher voucher = vouchers(value).get(id);
+    if (inVain) {
+      assertThatThrownBy(() -> voucher.passOn(other, value, true)).hasMessageEndingWith("rejected");
+    } else {
+      assertThat(voucher.passOn(other, value, false)).isEqualTo(add(id, value));
+      add(other, value);
+    }
+    checkOne(other, value + 2);
   }
 
   private int add(String id, int added) {
