@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of one node, which record a {@link UnitHistory}. */
@@ -53,6 +55,9 @@ class UnitClients implements AppCommands {
 
   private @Nullable Recording recording;
 
+  /** Whether the process is about to shut down. Its clients continue until the container refuses them. */
+  private volatile boolean leaving;
+
   @Override
   public String execute(List<String> words) throws Exception {
     switch (words.get(0)) {
@@ -63,6 +68,7 @@ class UnitClients implements AppCommands {
                 Boolean.parseBoolean(words.get(4)))
             .start(Long.parseLong(words.get(3)));
       case "await" -> requireNonNull(recording).await(Integer.parseInt(words.get(1)));
+      case "leave" -> leaving = true;
       case "stop" -> requireNonNull(recording).stop();
       case "finish" -> requireNonNull(recording).finish(words.subList(1, words.size()));
       default -> throw new IllegalArgumentException("Unknown command " + words);
@@ -120,14 +126,15 @@ class UnitClients implements AppCommands {
       for (String list : lists) {
         long id = ids.incrementAndGet();
         write(UnitHistory.begin(id, List.of(new Step(list, false))));
-        write(UnitHistory.succeeded(
-            id, List.of(journals.child(list).within(UNLOCK).call(Journal::items))));
+        write(UnitHistory.succeeded(id, List.of(untilAnswered(list, journals.get(list)::items))));
       }
       write("total "
           + accounts()
-              .mapToLong(id -> journals.child(id).within(UNLOCK).call(Journal::balance))
+              .mapToLong(id -> untilAnswered(id, journals.get(id)::balance))
               .sum());
-      Stream.concat(lists.stream(), accounts()).forEach(journals::delete);
+      for (String id : Stream.concat(lists.stream(), accounts()).toList()) {
+        var unused = untilAnswered(id, () -> journals.delete(id));
+      }
     }
 
     private Stream<String> accounts() {
@@ -149,6 +156,9 @@ class UnitClients implements AppCommands {
         } catch (NotExecutedException | OutcomeUnknownException | Journal.Rejected expected) {
           // The history has a failure if it is certain, and the total must hold in any case.
         } catch (RuntimeException unexpected) {
+          if (leaving) {
+            return;
+          }
           unexpected.printStackTrace(System.err);
           write("error " + unexpected.toString().replace('\n', ' '));
         }
@@ -185,7 +195,8 @@ class UnitClients implements AppCommands {
           .stream()
           .map(list -> new Step(list, !readOnly && random.nextInt(4) != 0))
           .toList();
-      boolean rejects = steps.size() > 1 && random.nextInt(10) == 0;
+      // Frequent without units, so that even a short negative control fails.
+      boolean rejects = steps.size() > 1 && random.nextInt(units ? 10 : 2) == 0;
       long id = ids.incrementAndGet();
       write(UnitHistory.begin(id, steps));
       try {
@@ -227,6 +238,17 @@ class UnitClients implements AppCommands {
         throw new UncheckedIOException(failed);
       }
     }
+  }
+
+  private static <T> T untilAnswered(String id, Callable<T> request) {
+    return Awaitility.await("the answer of " + id)
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .dontCatchUncaughtExceptions()
+        .ignoreExceptionsMatching(thrown ->
+            thrown instanceof NotExecutedException || thrown instanceof OutcomeUnknownException)
+        .atMost(UNLOCK)
+        .until(request, any -> true);
   }
 
   private static List<String> draw(Stream<String> ids, int count, Random random) {

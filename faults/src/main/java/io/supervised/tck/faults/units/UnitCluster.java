@@ -181,7 +181,10 @@ final class UnitCluster implements AutoCloseable {
     AppProcess process = requireNonNull(running.get(node));
     switch (fault) {
       case KILL -> process.kill();
-      case RESTART -> process.stop();
+      case RESTART -> {
+        process.ask("leave");
+        process.stop();
+      }
       case PAUSE -> {
         Signal.STOP.send(process.pid());
         TimeUnit.NANOSECONDS.sleep(ISOLATION.toNanos());
