@@ -18,6 +18,7 @@ import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.CallerThread;
+import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.child.unit.UnitScope;
 import io.supervised.engine.child.watch.WatchLog;
 import io.supervised.engine.core.member.NodeId;
@@ -302,13 +303,17 @@ public final class CallRouter {
       JoinedCall joined = unit.join(child);
       Duration left = Duration.ofMillis(joined.millisLeft());
       Duration own = within != null ? within : plan.deadline();
-      return unit.count(requireNonNull(outcome(
-              child,
-              plan.copying(),
-              arguments,
-              own != null && own.compareTo(left) < 0 ? own : left,
-              joined)
-          .get()));
+      Outcome outcome = outcome(
+          child,
+          plan.copying(),
+          arguments,
+          own != null && own.compareTo(left) < 0 ? own : left,
+          joined);
+      try {
+        return unit.count(requireNonNull(outcome.get()));
+      } catch (UnitConflictException conflict) {
+        throw unit.refusedBy(child, conflict);
+      }
     } catch (Throwable thrown) {
       Throwable failure = unit.callFailed(thrown);
       local.chains().markPropagating(failure);

@@ -124,12 +124,12 @@ public final class ChildUnits {
   }
 
   /** Returns whether it is to be called again. */
-  boolean sweep() {
+  boolean sweep(boolean mayLinger) {
     if (!child.isRunning()) {
       return false;
     }
     participant.sweep();
-    decisions.sweep();
+    decisions.sweep(mayLinger);
     return isBusy();
   }
 

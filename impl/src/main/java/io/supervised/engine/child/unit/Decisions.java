@@ -8,6 +8,7 @@ import io.supervised.engine.child.ledger.UnitFacts.Decision;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.child.unit.UnitRequest.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
  * could be waiting for the lock that they release. Thread-safe.
  */
 final class Decisions {
+
+  private static final Duration LINGER = Duration.ofSeconds(3);
 
   private final HostedChild child;
   private final UnitContext context;
@@ -136,13 +139,19 @@ final class Decisions {
         .filter(unit -> !unit.waitingFor().isEmpty());
   }
 
-  /** Replicates the decisions that are restored or whose write has failed, and drops the applied ones. To be called periodically. */
-  void sweep() {
+  /** Replicates the decisions that are restored or whose write has failed, and drops the applied ones. To be called periodically.
+   *
+   * @param mayLinger whether an applied decision first waits for a while, in case the next one drops it
+   */
+  void sweep(boolean mayLinger) {
     List<Decision> present = keeper.ledger().get().units().decisions();
+    Instant limit = mayLinger && !child.isTerminating() ? Instant.now().minus(LINGER) : Instant.MAX;
     boolean due = present.isEmpty()
         ? stored
         : present.stream()
-            .anyMatch(decision -> isApplied(decision.id()) || !isAcknowledged(decision.id()));
+            .map(decision -> acknowledged.get(decision.id()))
+            .anyMatch(progress -> progress == null
+                || (progress.waitingFor.isEmpty() && progress.since.isBefore(limit)));
     if (due && writing.compareAndSet(false, true)) {
       var unused =
           UnitTask.submit(child, Verdict.UNDECIDED, this::write).thenRun(() -> writing.set(false));

@@ -28,6 +28,9 @@ public final class NodeUnits {
 
   private static final long SWEEP_MILLIS = 100;
 
+  /** With this many commits in one sweep, saving a write for each matters more than an early passivation. */
+  private static final long BUSY_COMMITS = 5;
+
   /** Carries requests to entities, wherever they are. */
   public interface Transport {
 
@@ -56,6 +59,7 @@ public final class NodeUnits {
   private volatile @Nullable Transport transport;
   private volatile @Nullable ClaimCluster claims;
   private volatile boolean severalOwners;
+  private volatile long commitsAtSweep;
 
   public NodeUnits(ChildThreads threads, FormatGate formats) {
     this.threads = threads;
@@ -148,9 +152,12 @@ public final class NodeUnits {
   }
 
   private void sweep() {
+    long before = commitsAtSweep;
+    commitsAtSweep = commits.sum();
+    boolean mayLinger = commitsAtSweep - before >= BUSY_COMMITS;
     try {
       for (ChildUnits entity : List.copyOf(busy)) {
-        if (!entity.sweep() && busy.remove(entity) && entity.sweep()) {
+        if (!entity.sweep(mayLinger) && busy.remove(entity) && entity.sweep(mayLinger)) {
           busy.add(entity); // a unit has begun meanwhile
         }
       }

@@ -175,6 +175,13 @@ public final class UnitScope {
     Optional.ofNullable(check).ifPresent(ValueCheck::release);
   }
 
+  /** Records that an entity has refused or rolled back a call, and so needs no abort. Returns the conflict. */
+  public synchronized UnitConflictException refusedBy(
+      String entity, UnitConflictException conflict) {
+    entities.remove(entity);
+    return conflict;
+  }
+
   /** Records the failure of a joined call, and returns what the method gets. An unknown outcome is none of the unit's, which is rolled back anyway. */
   public Throwable callFailed(Throwable thrown) {
     return failed(
