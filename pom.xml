@@ -319,6 +319,10 @@
               <onlyModified>true</onlyModified>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              <!-- japicmp takes an annotation element with a default for an abstract method -->
+              <excludes>
+                <exclude>io.supervised.Indexed#unique()</exclude>
+              </excludes>
             </parameter>
           </configuration>
           <executions>
