@@ -32,7 +32,7 @@ class DirectCallTest {
     DirectCall call = new DirectCall(
         "cart",
         plan,
-        new Target(method, false),
+        new Target(method, false, false),
         new Object[0],
         List.of(),
         () -> () -> {},
