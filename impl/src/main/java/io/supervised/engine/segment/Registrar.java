@@ -2,13 +2,13 @@ package io.supervised.engine.segment;
 
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RestoreMarker;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -185,31 +185,29 @@ public interface Registrar {
    * @param state without its ledger; empty unless the child is present and has committed a call
    */
   record Committed(Reply reply, Snapshot state) {
-    private static final int HEADER = 2 * Integer.BYTES;
 
-    /** The version of the state, the length of the reply, the reply as text, and the state. An array spares both nodes a mapping by field. */
+    /** The wire format. An array spares both nodes a mapping by field. */
     public byte[] encoded() {
-      byte[] text = (reply.kind().name() + " " + reply.detail()).getBytes(StandardCharsets.UTF_8);
-      return ByteBuffer.allocate(HEADER + text.length + state.bytes().length)
-          .putInt(state.version())
-          .putInt(text.length)
-          .put(text)
-          .put(state.bytes())
-          .array();
+      return WireOutput.encode(out -> {
+        out.writeText(reply.kind().name());
+        out.writeText(reply.detail());
+        out.writeInt(state.version());
+        out.writeBytes(state.bytes());
+      });
     }
 
     public static Committed decoded(byte[] bytes) {
-      ByteBuffer header = ByteBuffer.wrap(bytes);
-      int version = header.getInt();
-      byte[] state = Arrays.copyOfRange(bytes, HEADER + header.getInt(), bytes.length);
-      return new Committed(replyIn(bytes), new Snapshot(version, state));
+      return WireInput.decode(
+          bytes, in -> new Committed(readReply(in), new Snapshot(in.readInt(), in.readBytes())));
     }
 
     /** Decodes the reply alone. */
     public static Reply replyIn(byte[] bytes) {
-      int length = ByteBuffer.wrap(bytes).getInt(Integer.BYTES);
-      String[] text = new String(bytes, HEADER, length, StandardCharsets.UTF_8).split(" ", 2);
-      return new Reply(Kind.valueOf(text[0]), text[1]);
+      return WireInput.decode(bytes, Committed::readReply);
+    }
+
+    private static Reply readReply(WireInput in) throws IOException {
+      return new Reply(Kind.valueOf(in.readText()), in.readText());
     }
   }
 
