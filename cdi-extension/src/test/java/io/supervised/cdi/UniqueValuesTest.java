@@ -272,6 +272,28 @@ class UniqueValuesTest {
     }
   }
 
+  @SupervisedEntity
+  static class Guest {
+    @Keep
+    @Indexed(unique = true)
+    String email;
+
+    @Keep
+    int visits;
+
+    void mail(String address) {
+      email = address;
+    }
+
+    int visit() {
+      return ++visits;
+    }
+
+    String email() {
+      return email;
+    }
+  }
+
   @ApplicationScoped
   static class Office {
     @UnitOfWork
@@ -571,19 +593,23 @@ class UniqueValuesTest {
 
   @Test
   void a_cluster_that_cannot_check_refuses_only_new_values() {
-    Map.of(
-            "supervised.cluster.format-level=4",
-            "SUPV08273",
-            "supervised.partition=available",
-            "SUPV08274")
-        .forEach((setting, id) -> {
-          User user =
-              start("a", User.class, setting).supervisor().entities(User.class).get("ann");
-          assertThatThrownBy(() -> user.mail("ann@")).hasMessageStartingWith(id);
-          assertThat(user.visit()).isOne();
-          assertThat(user.email()).isNull();
-          stopOldest();
-        });
+    User user = start("a", User.class, "supervised.cluster.format-level=4")
+        .supervisor()
+        .entities(User.class)
+        .get("ann");
+    assertThatThrownBy(() -> user.mail("ann@")).hasMessageStartingWith("SUPV08273");
+    assertThat(user.visit()).isOne();
+    assertThat(user.email()).isNull();
+    stopOldest();
+
+    // The other beans have units of work, for which this setting fails the deployment.
+    Application node = Application.start(
+        port, Map.of("supervised.partition", "available"), List.of(), Guest.class);
+    nodes.add(node);
+    Guest guest = node.supervisor().entities(Guest.class).get("ann");
+    assertThatThrownBy(() -> guest.mail("ann@")).hasMessageStartingWith("SUPV08274");
+    assertThat(guest.visit()).isOne();
+    assertThat(guest.email()).isNull();
   }
 
   @Test
