@@ -48,6 +48,9 @@ public final class ChildController {
   /** The {@code DeferredTermination} that the child is committing, if any. */
   private UUID endingBy = DesiredState.NO_OPERATION;
 
+  /** Whether that termination has reached the ledger. Until then, the child may still end itself. */
+  private volatile boolean endingBegun;
+
   /** Creates the controller of a declared child that has no registry entry. */
   static ChildController declared(DeclaredChild child, Grant grant, SegmentContext context) {
     return new ChildController(
@@ -254,6 +257,17 @@ public final class ChildController {
 
   public void endingBy(UUID operation) {
     endingBy = operation;
+    endingBegun = false;
+  }
+
+  /** For any thread. */
+  public void onEndingBegun() {
+    endingBegun = true;
+  }
+
+  /** The operation to which an end of the child is due now; none if that would be its own. */
+  public UUID endedBy() {
+    return endingBegun ? endingBy : DesiredState.NO_OPERATION;
   }
 
   /** Records a {@code DeferredTermination}, so that its repetition does not end a successor; replies once all members know. */

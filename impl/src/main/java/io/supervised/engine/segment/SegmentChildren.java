@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** Runs the instances of one segment's children for its {@link SegmentSupervisor}. No method blocks. */
 public interface SegmentChildren {
@@ -86,8 +87,13 @@ public interface SegmentChildren {
 
   /** As {@link io.supervised.engine.child.entity.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
   default CompletionStage<Boolean> terminateAfterEvents(
-      String child, Token token, boolean awaited) {
+      String child, Token token, boolean awaited, Runnable begins) {
     return CompletableFuture.completedStage(false);
+  }
+
+  /** As {@link io.supervised.engine.child.entity.EntityLife#hasCommittedEnd}, whenever the result is asked. */
+  default BooleanSupplier committedEnd(String child, Token token) {
+    return () -> false;
   }
 
   /** Answered by {@code SegmentPassivation.expire}, if the bean of this passivated child lets unused children expire. */

@@ -327,7 +327,9 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   }
 
   @Override
-  public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
+  public CompletionStage<Boolean> terminateAfterEvents(
+      String child, Token token, boolean awaited, Runnable begins) {
+    begins.run();
     trace.add("defer " + child);
     return Objects.requireNonNull(deferredTermination);
   }

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the holder what one activation knows about its entity, records its uses, ends it after its events, and makes way for its successor. Thread-safe. */
@@ -221,11 +222,33 @@ public final class EntityLife {
    * Makes the child terminate itself, which it does once it has delivered its events. Completes with false if it has to be asked again.
    *
    * @param awaited whether a call of the child waits for the result, so that the termination must commit with that call
+   * @param begins runs before the termination enters the ledger. It does not run if an earlier call has ended the entity; the result is then
+   *     whether that end is replicated.
    */
-  public CompletionStage<Boolean> terminateAfterEvents(boolean awaited) {
-    return awaited
-        ? CompletableFuture.supplyAsync(() -> child.ledger().terminate(), threads.callbacks())
-        : MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(false));
+  public CompletionStage<Boolean> terminateAfterEvents(boolean awaited, Runnable begins) {
+    if (awaited) {
+      begins.run();
+      return CompletableFuture.supplyAsync(() -> child.ledger().terminate(), threads.callbacks());
+    }
+    return MailboxTask.submitSave(child, false, () -> {
+      if (hasCommittedEnd()) {
+        return child
+            .requireKeeper()
+            .amend(UnaryOperator.identity())
+            .thenApply(WriteOutcome::isSafe);
+      }
+      begins.run();
+      return child.ledger().terminateAfterEvents(false);
+    });
+  }
+
+  /** Whether an entity has committed its termination, which need not be replicated yet. Remains valid after the activation has ended. */
+  public boolean hasCommittedEnd() {
+    StateKeeper keeper = commits.keeper();
+    return keeper != null
+        && child.bean().entity().isPresent()
+        && keeper.isLoaded()
+        && Ledger.isTerminating(keeper.checkpoint());
   }
 
   /** As {@link #terminateAfterEvents}, for an entity that has expired. The holder repeats it until it has committed. */

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Turns the termination of a child that has durable events to deliver, or is in a unit of work, into the child's own, because a tombstone would delete them with its state.
@@ -67,6 +68,20 @@ public record DeferredTermination(
         announces || children.hasEvents(child) ? commit(controller, token) : Reply.unsettled());
   }
 
+  /** Writes the tombstone of a child that is alive. If the call that is running deletes the entity as well, that call comes first. */
+  public CompletionStage<Reply> withTombstone(ChildController controller) {
+    BooleanSupplier hasEnded =
+        segment.context().children().committedEnd(child, controller.activation().lastToken());
+    if (stopped && hasEnded.getAsBoolean()) {
+      return Reply.unsettled(); // until that end is replicated
+    }
+    return segment
+        .decide(child, name -> name.terminate(operation, stopped))
+        .thenApply(reply -> stopped && reply.kind() == Kind.DONE && hasEnded.getAsBoolean()
+            ? Reply.of(Kind.ABSENT)
+            : reply);
+  }
+
   /** An entity that has committed its termination is gone. Any other child still has its name, unless only its events keep it. */
   public Optional<CompletionStage<Reply>> ofEnding(ChildController controller) {
     if (!segment.context().isEntity(controller.spec())
@@ -106,15 +121,33 @@ public record DeferredTermination(
     return segment
         .decide(child, name -> name.recordTermination(OperationIds.attemptOf(operation)))
         .thenCompose(recorded -> recorded.kind() == Kind.DONE
-            ? segment.context().children().terminateAfterEvents(child, token, !stopped)
+            ? segment
+                .context()
+                .children()
+                .terminateAfterEvents(child, token, !stopped, controller::onEndingBegun)
             : CompletableFuture.completedStage(false))
         .thenCompose(committed -> conclude(controller, startId, committed));
   }
 
+  /** Answers an attempt that has not reached the ledger, because the child has ended or stopped first. */
+  private CompletionStage<Reply> withoutEffect(boolean endIsReplicated) {
+    Reply absent = Reply.of(Kind.ABSENT);
+    if (endIsReplicated) {
+      return absent.now();
+    }
+    ChildEntry entry = segment.known(child);
+    return segment.mayDecide() && entry != null && entry.desired() instanceof DesiredState.Ended
+        ? segment.decide(child, name -> name.replyWhenDone(absent, stopped))
+        : Reply.unsettled();
+  }
+
   private CompletionStage<Reply> conclude(
       ChildController controller, UUID startId, boolean committed) {
+    boolean begun = controller.endedBy().equals(operation);
     controller.endingBy(DesiredState.NO_OPERATION);
-    if (!committed
+    if (!begun) {
+      return withoutEffect(committed);
+    } else if (!committed
         || !segment.mayDecide()
         || segment.controller(child) != controller
         || !controller.isWanted()

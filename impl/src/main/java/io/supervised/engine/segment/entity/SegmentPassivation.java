@@ -55,7 +55,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
         return CompletableFuture.completedStage(false);
       }
       return segment
-          .decide(child, name -> name.terminate(name.endingBy(), false))
+          .decide(child, name -> name.terminate(name.endedBy(), false))
           .thenApply(reply -> reply.kind() == Kind.DONE);
     }
     return present == null || present.isWanted() || !segment.mayDecide()

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -289,14 +290,21 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
-  public CompletionStage<Boolean> terminateAfterEvents(String child, Token token, boolean awaited) {
+  public CompletionStage<Boolean> terminateAfterEvents(
+      String child, Token token, boolean awaited, Runnable begins) {
 
     return children
         .find(child, token)
         .map(live -> live.life()
-            .terminateAfterEvents(awaited)
+            .terminateAfterEvents(awaited, begins)
             .handleAsync((done, failure) -> failure == null && done, threads::execute))
         .orElse(CompletableFuture.completedStage(false));
+  }
+
+  @Override
+  public BooleanSupplier committedEnd(String child, Token token) {
+    Optional<LiveChild> live = children.find(child, token);
+    return () -> live.isPresent() && live.get().life().hasCommittedEnd();
   }
 
   @Override

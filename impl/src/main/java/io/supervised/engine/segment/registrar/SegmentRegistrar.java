@@ -153,7 +153,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     ChildController present = segment.controller(child);
     if (present != null && present.isWanted()) {
       return switch (segment.existence(child)) {
-        case ALIVE -> deferred.ofWanted(present).orElseGet(atOnce);
+        case ALIVE -> deferred.ofWanted(present).orElseGet(() -> deferred.withTombstone(present));
         case ENDING -> deferred.ofEnding(present).orElseGet(atOnce);
         case ABSENT -> Reply.of(Kind.ABSENT).now();
         case CREATING ->
