@@ -27,6 +27,9 @@ class LinearizableEntitiesTest {
   /** The number of answers that a node's clients get between two faults. */
   private static final int ANSWERS = Integer.getInteger("history.answers", 150);
 
+  /** A failover on a busy machine can delay an expiry, so the history only shows that none is early or undone. */
+  private static final Duration LATENESS = Duration.ofHours(1);
+
   @Test
   void the_operations_on_each_entity_have_an_order(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path run) throws Exception {
@@ -50,6 +53,7 @@ class LinearizableEntitiesTest {
         RecordingClients.class,
         Register.Plain.class,
         Register.Explicit.class,
+        Register.Expiring.class,
         Register.SlowObserver.class)) {
       List<AppProcess> nodes = new ArrayList<>();
       for (String name : List.of("a", "b", "c")) {
@@ -68,13 +72,18 @@ class LinearizableEntitiesTest {
       survivor.ask("resume");
       nodes.get(2).stop();
       survivor.ask("await", ANSWERS);
+      survivor.ask("expiry", run);
     }
 
-    for (Class<? extends Register> kind : List.of(Register.Plain.class, Register.Explicit.class)) {
+    for (Class<? extends Register> kind :
+        List.of(Register.Plain.class, Register.Explicit.class, Register.Expiring.class)) {
       Map<String, List<Operation>> history =
           HistoryFile.readAll(RecordingClients.folderOf(run, kind));
-      RegisterModel.Rules rules =
-          new RegisterModel.Rules(kind == Register.Explicit.class, Optional.empty(), Duration.ZERO);
+      RegisterModel.Rules rules = new RegisterModel.Rules(
+          kind == Register.Explicit.class,
+          Optional.of(Duration.ofMillis(Register.Expiring.MILLIS))
+              .filter(expiry -> kind == Register.Expiring.class),
+          LATENESS);
 
       assertThat(history.values().stream().flatMap(List::stream))
           .as("deletions")

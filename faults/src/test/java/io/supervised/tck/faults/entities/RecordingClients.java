@@ -5,6 +5,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Supervisor;
+import io.supervised.tck.faults.app.AppCluster;
 import io.supervised.tck.faults.app.AppCommands;
 import io.supervised.tck.faults.entities.Operation.Kind;
 import jakarta.inject.Inject;
@@ -28,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The clients of one node. They operate on a few ids of both kinds of {@link Register}, and write a {@link HistoryFile} for each kind. */
+/** The clients of one node. They operate on the ids of each kind of {@link Register}, and write a {@link HistoryFile} for each kind. */
 @Singleton
 class RecordingClients implements AppCommands {
 
@@ -37,8 +38,8 @@ class RecordingClients implements AppCommands {
   /** That of a deletion includes the time in which the entity may stop. */
   private static final long DELETION_MILLIS = DEADLINE.plusSeconds(10).toMillis();
 
-  private static final int IDS = 8;
-  private static final int CLIENTS_PER_KIND = 2;
+  private static final int CONTENDED_IDS = 8;
+  private static final int EXPIRING_IDS = 200;
   private static final int MAX_PAUSE_NANOS = 20_000_000;
 
   @Inject
@@ -51,9 +52,12 @@ class RecordingClients implements AppCommands {
   public String execute(List<String> words) throws Exception {
     switch (words.get(0)) {
       case "start" -> {
-        start(Path.of(words.get(1)), Register.Plain.class);
-        start(Path.of(words.get(1)), Register.Explicit.class);
+        Path run = Path.of(words.get(1));
+        start(run, Register.Plain.class, CONTENDED_IDS, 2);
+        start(run, Register.Explicit.class, CONTENDED_IDS, 2);
+        start(run, Register.Expiring.class, EXPIRING_IDS, 1);
       }
+      case "expiry" -> client(Path.of(words.get(1)), Register.Expiring.class, 0).awaitExpiry();
       case "await" -> {
         answers.drainPermits();
         answers.acquire(Integer.parseInt(words.get(1)));
@@ -69,7 +73,17 @@ class RecordingClients implements AppCommands {
     return run.resolve(kind.getSimpleName());
   }
 
-  private void start(Path run, Class<? extends Register> kind) throws IOException {
+  private void start(Path run, Class<? extends Register> kind, int ids, int threads)
+      throws IOException {
+    Client client = client(run, kind, ids);
+    for (int started = 0; started < threads; started++) {
+      Thread thread = new Thread(client, "client");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  private Client client(Path run, Class<? extends Register> kind, int ids) throws IOException {
     String node = supervisor.localNode().name();
     // Unbuffered, so that the lines survive a kill; open until the process ends.
     OutputStream file = new FileOutputStream(
@@ -77,33 +91,35 @@ class RecordingClients implements AppCommands {
             .resolve(node + HistoryFile.SUFFIX)
             .toFile(),
         true);
-    for (int client = 0; client < CLIENTS_PER_KIND; client++) {
-      Thread thread =
-          new Thread(new Client(node, supervisor.entities(kind), file, new Random()), "client");
-      thread.setDaemon(true);
-      thread.start();
-    }
+    return new Client(node, supervisor.entities(kind), file, ids);
   }
 
   private final class Client implements Runnable {
     private final String node;
     private final Entities<? extends Register> registers;
     private final OutputStream file;
-    private final Random random;
+    private final int ids;
+    private final Random random = new Random();
 
-    Client(String node, Entities<? extends Register> registers, OutputStream file, Random random) {
+    Client(String node, Entities<? extends Register> registers, OutputStream file, int ids) {
       this.node = node;
       this.registers = registers;
       this.file = file;
-      this.random = random;
+      this.ids = ids;
     }
 
     @Override
     public void run() {
       while (true) {
-        step(Integer.toString(random.nextInt(IDS)), node + "." + numbers.incrementAndGet());
+        step(Integer.toString(random.nextInt(ids)), node + "." + numbers.incrementAndGet());
         LockSupport.parkNanos(random.nextInt(MAX_PAUSE_NANOS)); // varies the overlaps
       }
+    }
+
+    /** Makes sure that even a short history has an expiry. */
+    void awaitExpiry() {
+      record(Kind.APPEND, "idle", node, () -> registers.get("idle").append(node));
+      AppCluster.await("an expiry", () -> find("idle").isEmpty());
     }
 
     private void step(String id, String value) {
@@ -118,18 +134,19 @@ class RecordingClients implements AppCommands {
         case 4 -> record(Kind.READ, id, "", register::read);
         case 5 -> record(Kind.DELETE, id, "", () -> registers.delete(id));
         case 6 -> record(Kind.DELETE_ITSELF, id, "", register::deleteItself);
-        default -> readIfExists(id);
+        default ->
+          find(id).ifPresent(existing -> record(Kind.READ_EXISTING, id, "", existing::read));
       }
     }
 
-    private void readIfExists(String id) {
+    private Optional<? extends Register> find(String id) {
       AtomicReference<Optional<? extends Register>> found = new AtomicReference<>(Optional.empty());
       record(
           Kind.EXISTS,
           id,
           "",
           () -> found.updateAndGet(none -> registers.ifExists(id)).isPresent());
-      found.get().ifPresent(existing -> record(Kind.READ_EXISTING, id, "", existing::read));
+      return found.get();
     }
 
     private void record(Kind kind, String id, String value, Callable<Object> operation) {

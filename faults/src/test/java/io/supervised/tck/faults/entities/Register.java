@@ -32,6 +32,21 @@ abstract class Register {
     }
   }
 
+  /** Its clients use so many ids that it is often passivated, and expires. */
+  @SupervisedEntity(passivateAfter = "1s", expireAfter = Expiring.MILLIS + "ms")
+  static class Expiring extends Register {
+    static final int MILLIS = 1_200;
+
+    @Inject
+    Entities<Expiring> registers;
+
+    @Override
+    public String deleteItself() {
+      registers.delete(self.id());
+      return read();
+    }
+  }
+
   /** Its durable events are often undelivered when it is deleted, or its id is used again. */
   @SupervisedEntity(passivateAfter = "1s")
   static class Explicit extends Register implements Creating {
