@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
 import io.supervised.cdi.log.ExtensionLog;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.ObserverMethod;
@@ -15,9 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Starts the node when the modules with supervised beans have started. Weld announces the start of this library before that of a web
- * module, whose JNDI names and session beans may not exist until then. CDI notifies an observer when the module of its bean class starts,
- * so each archive that shares a class loader with a supervised bean gets observers.
+ * Starts the node when the modules with supervised beans have started, and stops it with the first of them.
+ * Weld announces the start of this library before that of a web module, and its end afterwards, when the JNDI names and session beans
+ * of that module may not exist. CDI notifies an observer for the module of its bean class, so each archive that shares a class loader
+ * with a supervised bean gets observers.
  *
  * <p>No thread waits for a module: after the first one, any use of the supervisor starts the node. Thread-safe, because WildFly starts
  * modules in parallel.
@@ -70,6 +72,13 @@ final class ModuleStarts {
       }));
       startup.ifPresent(type -> event.addObserverMethod(
           new ForwardingObserver<>(bean, type, Set.of(), LAST, fired -> started(bean))));
+      // Open Liberty finds no EndOfWebApplication in the lib folder of an EAR.
+      event.addObserverMethod(new ForwardingObserver<>(
+          bean,
+          Object.class,
+          Set.of(BeforeDestroyed.Literal.APPLICATION),
+          ObserverMethod.DEFAULT_PRIORITY,
+          fired -> runtime.stop()));
     }
   }
 
