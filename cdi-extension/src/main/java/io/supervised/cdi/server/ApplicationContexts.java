@@ -14,6 +14,9 @@ public final class ApplicationContexts implements Executor {
 
   private volatile @Nullable Executor contextual;
 
+  /** Payara starts the lib folder of an EAR with contexts that belong to no component. */
+  private volatile boolean ofComponent;
+
   @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
   private final ThreadLocal<@Nullable Boolean> applied = new ThreadLocal<>();
 
@@ -23,8 +26,9 @@ public final class ApplicationContexts implements Executor {
    */
   public void capture() {
     try {
-      if (contextual == null) {
-        contextual = ServerContexts.ofThisThread().orElse(null);
+      if (contextual == null || (!ofComponent && ServerContexts.hasComponent())) {
+        contextual = ServerContexts.ofThisThread().orElse(contextual);
+        ofComponent = contextual != null && ServerContexts.hasComponent();
       }
     } catch (LinkageError noConcurrency) {
       ExtensionLog.LOG.trace("thread contexts are not propagated", noConcurrency);

@@ -33,6 +33,17 @@ final class ServerContexts {
     }
   }
 
+  /** Whether the current thread has the JNDI names of a component. */
+  @SuppressWarnings("BanJNDI") // the name is a constant of the specification
+  static boolean hasComponent() {
+    try {
+      return new InitialContext().lookup("java:comp/env") != null;
+    } catch (NamingException | RuntimeException notThere) {
+      ExtensionLog.LOG.trace("no java:comp/env", notThere);
+      return false;
+    }
+  }
+
   /**
    * No task runs in the original, because a server may keep state in a contextual proxy. Payara keeps the entity managers there that are used
    * outside transactions, and closes them after each invocation.
