@@ -63,6 +63,16 @@ class ServerContextsTest {
   }
 
   @Test
+  void the_contexts_of_the_first_component_replace_those_of_a_library() throws Exception {
+    TestNaming.bind("java:comp/env", "of the web module");
+    contexts.capture();
+    current = new Invocation("later", new ArrayList<>());
+    contexts.capture();
+
+    assertThat(contexts.in(() -> current).application()).isEqualTo("another");
+  }
+
+  @Test
   void neither_a_later_nor_a_nested_call_sees_what_a_call_leaves_in_the_contexts()
       throws Exception {
     Invocation fresh = new Invocation("shop", List.of());
