@@ -1,8 +1,9 @@
 package io.supervised.engine.node.query;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.supervised.Entities;
 import io.supervised.EntityQuery;
@@ -188,21 +189,27 @@ class QueriesTest {
 
   /** Halfway through, the rows become those of a release without queries. */
   private void checkIndexTable(DataSource database, Runnable settling) {
-    check(
-        QueryCluster.strict("queries", database),
-        settling,
-        () -> assertThatCode(() -> {
-              try (Connection connection = database.getConnection();
-                  Statement statement = connection.createStatement()) {
-                assertThat(
-                        statement.executeUpdate(
-                            "UPDATE supervised_entry SET bean_hash = NULL, supervisor_hash = NULL WHERE status = 2"))
-                    .isPositive();
-                assertThat(statement.executeUpdate("DELETE FROM supervised_index"))
-                    .isPositive();
-              }
-            })
-            .doesNotThrowAnyException());
+    check(QueryCluster.strict("queries", database), settling, () -> {
+      edit(
+          database,
+          "UPDATE supervised_entry SET bean_hash = NULL, supervisor_hash = NULL WHERE status = 2");
+      edit(database, "DELETE FROM supervised_index");
+    });
+  }
+
+  /** The nodes write meanwhile, so the database may choose this statement as the victim of a deadlock. */
+  private static void edit(DataSource database, String sql) {
+    await()
+        .atMost(SOON)
+        .pollInSameThread()
+        .ignoreExceptionsMatching(failure ->
+            failure instanceof SQLException refused && refused.getSQLState().startsWith("40"))
+        .untilAsserted(() -> {
+          try (Connection connection = database.getConnection();
+              Statement statement = connection.createStatement()) {
+            assertThat(statement.executeUpdate(sql)).isPositive();
+          }
+        });
   }
 
   private void check(QueryCluster cluster) {
