@@ -11,6 +11,7 @@ import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallModes;
+import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.mailbox.CallChains;
@@ -253,11 +254,11 @@ public final class ChildHost {
     return children.values().stream().filter(LiveChild::isRunning).count();
   }
 
-  /** Whether the state of a running child has values for which this release has no field. */
+  /** Whether the state of a child has values for which this release has no field. A call may still be running in a child that stops. */
   public boolean hasUnknownValues(String child) {
-    return find(child)
-        .flatMap(LiveChild::state)
-        .filter(state -> state.keeper().hasUnknownValues())
+    return Optional.ofNullable(children.get(child))
+        .map(LiveChild::keeper)
+        .filter(StateKeeper::hasUnknownValues)
         .isPresent();
   }
 

@@ -10,9 +10,12 @@ public enum ExitReason {
   NORMAL,
 
   /**
-   * It was not created or had to be reloaded, through no fault of the child: for example, the node had no lease, no such bean or no thread.
+   * It was not created, through no fault of the child: for example, the node had no lease, no such bean or no thread.
    */
   NOT_TRIED,
+
+  /** It has made way for an activation that reads the saved state, such as the successor of a deleted entity. Calls wait for that one. */
+  RELOADED,
 
   /** Its instance could not be created, or its work loop threw. */
   CRASHED,

@@ -149,9 +149,13 @@ public final class StateKeeper {
       if (!saved.isNone()) {
         state.restore(child.childName(), created, saved, codec);
       }
-      retained = state.isBlank() ? null : state;
+      retain(state);
     }
     subject = created;
+  }
+
+  private void retain(InstanceState state) {
+    retained = state.isBlank() ? null : state;
   }
 
   /** As {@link InstanceState#hasUnknownValues}. */
@@ -328,7 +332,9 @@ public final class StateKeeper {
       }
       try {
         StateOwner running = requireNonNull(subject);
-        if (instanceState().overwrite(child.childName(), running, Ledger.strip(savepoint), codec)) {
+        InstanceState state = instanceState();
+        if (state.overwrite(child.childName(), running, Ledger.strip(savepoint), codec)) {
+          retain(state); // another release may have written the intent of a unit of work
           inRollbackCallbacks = Thread.currentThread();
           StateRules.invoke(running, rules.callbacks().afterRollback());
           return true;

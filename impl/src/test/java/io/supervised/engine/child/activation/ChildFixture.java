@@ -168,7 +168,7 @@ public final class ChildFixture implements ActivationListener, StateWriter, Auto
   }
 
   /** Creates a fixture that replaces the bean's factory with the given constructor. */
-  static ChildFixture of(SupervisedBean bean, Supplier<Object> constructor) {
+  public static ChildFixture of(SupervisedBean bean, Supplier<Object> constructor) {
     List<ChildFixture> self = new CopyOnWriteArrayList<>();
     SupervisedBean created =
         bean.withFactory(context -> instance(constructor.get(), self.get(0).events));
@@ -253,7 +253,7 @@ public final class ChildFixture implements ActivationListener, StateWriter, Auto
   }
 
   /** Calls a method without parameters and does not wait; its outcome is added to {@code events}. */
-  void begin(String method) {
+  public void begin(String method) {
     try {
       running().calls().enqueue(call(method, plan.bean().type().getDeclaredMethod(method)));
     } catch (NoSuchMethodException misspelt) {
@@ -264,6 +264,10 @@ public final class ChildFixture implements ActivationListener, StateWriter, Auto
   public LiveChild running() {
     await().atMost(SOON).untilAsserted(() -> assertThat(host.find("child")).isPresent());
     return host.find("child").orElseThrow();
+  }
+
+  public boolean hasUnknownValues() {
+    return host.hasUnknownValues("child");
   }
 
   /** The current receiver of calls to the child. */
@@ -420,6 +424,7 @@ public final class ChildFixture implements ActivationListener, StateWriter, Auto
       case NORMAL -> "ended by itself";
       case CRASHED, CRASHED_BY_CALL -> "crashed";
       case NOT_TRIED -> "not tried";
+      case RELOADED -> "reloaded";
     };
     events.add(how + (ending.activeMillis() < 0 ? ", never active" : ""));
   }

@@ -51,7 +51,7 @@ public final class Release<T> implements StateOwner {
     return this;
   }
 
-  static Snapshot save(Object bean) throws Exception {
+  public static Snapshot save(Object bean) throws Exception {
     return new Release<>(bean).take();
   }
 
