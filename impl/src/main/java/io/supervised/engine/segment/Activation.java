@@ -496,7 +496,7 @@ public final class Activation {
     } else if (phase == Phase.STOPPING) {
       becomeIdle();
     } else {
-      record.restarts().recordSkippedStart();
+      record.restarts().recordUncounted(ending, context.node().backoff());
       if (ending.cause() != null) {
         record.reason(ending.cause());
       }

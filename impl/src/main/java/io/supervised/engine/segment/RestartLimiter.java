@@ -80,20 +80,25 @@ final class RestartLimiter {
   }
 
   /**
-   * Crashes caused by calls form a series of their own, so that no caller can impose the backoff of a child that cannot
+   * Crashes caused by calls and reloads form a series of their own, so that no caller can impose the backoff of a child that cannot
    * start.
    */
   private void count(ActivationOutcome ending, RestartBackoff backoff) {
-    boolean byCall = ending.exit() == ExitReason.CRASHED_BY_CALL;
+    boolean byCall =
+        ending.exit() == ExitReason.CRASHED_BY_CALL || ending.exit() == ExitReason.RELOADED;
     RestartBackoff kind = byCall ? backoff.afterCalls() : backoff;
     consecutive = kind.consecutiveEnds(byCall == byCalls ? consecutive : 0, ending.activeMillis());
     byCalls = byCall;
   }
 
-  /** Records a start that was not attempted: it does not count as a restart, but the next delay is longer. */
-  void recordSkippedStart() {
-    consecutive = byCalls ? 1 : consecutive + 1;
-    byCalls = false;
+  /** Records a reload or a start that was not attempted: it does not count as a restart, but the next delay is longer. */
+  void recordUncounted(ActivationOutcome ending, RestartBackoff backoff) {
+    if (ending.exit() == ExitReason.RELOADED) {
+      count(ending, backoff);
+    } else {
+      consecutive = byCalls ? 1 : consecutive + 1;
+      byCalls = false;
+    }
   }
 
   private static List<Instant> within(RestartLimit limit, Instant now, List<Instant> times) {

@@ -121,6 +121,21 @@ class CrashingChildrenTest {
   }
 
   @Test
+  void repeated_reloads_cause_no_long_wait_and_count_towards_no_limit() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    for (int time = 0; time < 20; time++) {
+      fixture.exits("x", ExitReason.RELOADED);
+      fixture.endBackoff("x");
+    }
+    assertThat(fixture.trace)
+        .filteredOn(line -> line.startsWith("pause"))
+        .hasSize(20)
+        .allSatisfy(pause -> assertThat(Integer.parseInt(pause.substring("pause x ".length())))
+            .isLessThanOrEqualTo(25));
+    assertThat(fixture.recorded.givenUp).isEmpty();
+  }
+
+  @Test
   void a_child_without_a_limit_is_never_given_up() {
     SegmentFixture fixture =
         new SegmentFixture(1, new DeclaredChild("fixed", unlimited(), 0)).open();

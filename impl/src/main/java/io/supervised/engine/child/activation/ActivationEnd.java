@@ -198,7 +198,7 @@ final class ActivationEnd {
 
   /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
   void endForReload() {
-    if (beginEnd(ExitReason.NOT_TRIED, null, plan().stopTimeout())) {
+    if (beginEnd(ExitReason.RELOADED, null, plan().stopTimeout())) {
       host.holdCalls(child);
       finishAsync();
     }
