@@ -140,7 +140,7 @@ public interface Entities<T> {
    * @param <V> the type of the view
    * @param id the id
    * @param view a record whose components are {@code String id} and {@link Keep} fields, with their names and their types or supertypes
-   * @return the view; empty if the entity does not exist, or has not committed a call yet
+   * @return the view; empty if the entity does not exist, or its first call is still running
    * @throws IllegalArgumentException if the record does not fit, if one of its fields is {@link Secret} or has a declared type that contains such
    *     a field, or if the entity has no state with {@link Durability#EACH_CALL}
    * @throws IllegalStateException if this node lacks the bean, or the record refuses the values

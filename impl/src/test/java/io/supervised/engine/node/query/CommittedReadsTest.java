@@ -157,6 +157,9 @@ class CommittedReadsTest {
     reads.read(1, View.class).orElseThrow().lines().clear();
     checkDuringCall(items, reads, "1", view("1", 1));
     checkDuringCall(items, reads, "new", Optional.empty());
+    assertThat(reads.ifExists("new")).isPresent();
+    assertThat(reads.read("new", View.class))
+        .hasValueSatisfying(initial -> assertThat(initial.total()).isZero());
 
     writer.move(items.child(2).name(), reader.localNode().name());
     assertThat(items.read(2, View.class)).isEqualTo(view("2", 2));
