@@ -83,6 +83,7 @@ class ArchetypeTest {
         "-DarchetypeVersion=" + IsolatedMaven.VERSION,
         "-DgroupId=com.acme",
         "-DartifactId=bank");
+    assertThat(log("generate")).content().doesNotContain("override file");
     return folder.resolve("bank");
   }
 
