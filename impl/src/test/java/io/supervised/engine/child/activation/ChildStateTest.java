@@ -45,6 +45,14 @@ class ChildStateTest {
   }
 
   @Test
+  void a_reload_saves_the_state_and_is_not_taken_for_a_skipped_start() {
+    fixture.start();
+    fixture.call("add");
+    fixture.running().endForReload();
+    fixture.awaitEvents("started", "add: 1", "kept", "destroyed", "reloaded");
+  }
+
+  @Test
   void a_crash_reverts_to_the_state_after_the_last_answered_call() {
     fixture.start();
     fixture.call("add");
