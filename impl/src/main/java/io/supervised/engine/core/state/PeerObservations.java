@@ -151,6 +151,8 @@ public record PeerObservations(
     stillLeaving.keySet().retainAll(epoch.ids());
     Map<NodeId, Candidate> stillSeeking = new LinkedHashMap<>(candidates);
     stillSeeking.keySet().removeAll(epoch.ids());
+    // A request that crossed the node's admission must not bring it back after its leave.
+    stillSeeking.keySet().removeAll(leaving.keySet());
     return new PeerObservations(
         fresh, Map.of(), remembered, stillLeaving, Set.of(), stillSeeking, contacts);
   }
