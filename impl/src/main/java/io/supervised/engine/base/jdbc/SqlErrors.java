@@ -28,6 +28,13 @@ public final class SqlErrors {
     return firstLine(failure);
   }
 
+  /** Whether the database has rolled the transaction back because of a conflict with another, such as a deadlock, so that it can be repeated. */
+  public static boolean isRolledBack(Throwable failure) {
+    return failure instanceof SQLException sql
+        && sql.getSQLState() != null
+        && sql.getSQLState().startsWith("40");
+  }
+
   private static String firstLine(Throwable failure) {
     String message =
         Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getName());

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.arbiter;
 
+import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.base.jdbc.TableDefinition;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,9 +15,6 @@ final class TieBreakerTable {
   private static final String END = ".";
 
   private static final int ATTEMPTS = 10;
-
-  /** The SQL state class of a transaction that was rolled back because of a conflict with another. */
-  private static final String ROLLED_BACK = "40";
 
   private final String cluster;
 
@@ -95,7 +93,7 @@ final class TieBreakerTable {
         return true;
       }
     } catch (SQLException failed) {
-      if (!isRolledBack(failed)) {
+      if (!SqlErrors.isRolledBack(failed)) {
         throw failed;
       }
     }
@@ -156,10 +154,5 @@ final class TieBreakerTable {
       delete.setString(1, cluster);
       delete.executeUpdate();
     }
-  }
-
-  private static boolean isRolledBack(SQLException failed) {
-    String state = failed.getSQLState();
-    return state != null && state.startsWith(ROLLED_BACK);
   }
 }

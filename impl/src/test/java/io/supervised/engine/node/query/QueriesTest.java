@@ -14,6 +14,7 @@ import io.supervised.Secret;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
+import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
@@ -202,8 +203,7 @@ class QueriesTest {
     await()
         .atMost(SOON)
         .pollInSameThread()
-        .ignoreExceptionsMatching(failure ->
-            failure instanceof SQLException refused && refused.getSQLState().startsWith("40"))
+        .ignoreExceptionsMatching(SqlErrors::isRolledBack)
         .untilAsserted(() -> {
           try (Connection connection = database.getConnection();
               Statement statement = connection.createStatement()) {

@@ -20,6 +20,7 @@ import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.testing.LogCapture;
 import java.nio.file.Path;
+import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +83,29 @@ class DatabaseRecoveryTest {
     assertThat(store.metrics().orElseThrow().writeLatency()).isPositive();
     assertThat(stored()).containsOnlyKeys("cart", "bill");
     assertThat(log.with("SUPV00424", "SUPV00425")).hasSize(2);
+  }
+
+  /** The running nodes write the same reserved rows, so the database may abort any change of a start. */
+  @Test
+  void a_start_survives_a_deadlock_in_any_of_its_writes() {
+    write(start(source, LONG_TIMEOUT), "cart", OLD);
+    AtomicInteger untilDeadlock = new AtomicInteger();
+    int victim = 0;
+    do {
+      untilDeadlock.set(++victim);
+      DataSource contended =
+          Intercepted.of(DataSource.class, source, (operation, arguments, real) -> {
+            if (operation.getName().equals("executeBatch")
+                && untilDeadlock.decrementAndGet() == 0) {
+              throw new BatchUpdateException("Deadlock found", "40001", new int[0]);
+            }
+            return real.proceed();
+          });
+      Store store = Store.in(() -> contended, "shop", 64, Clock.systemUTC()).with(LONG_TIMEOUT);
+      stores.add(store);
+      assertThat(store.open("b")).containsKey("cart");
+    } while (untilDeadlock.get() <= 0);
+    assertThat(victim).isGreaterThan(2);
   }
 
   @Test
