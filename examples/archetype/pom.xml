@@ -83,26 +83,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- archetype:generate warns about an archetype that is in no catalog -->
-    <profile>
-      <id>library</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-archetype-plugin</artifactId>
-            <version>3.4.1</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>update-local-catalog</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
