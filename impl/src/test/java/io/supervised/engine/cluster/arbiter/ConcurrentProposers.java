@@ -77,7 +77,7 @@ final class ConcurrentProposers implements AutoCloseable {
             new TieBreakerVote(row.promising(half.ballot(row.promised().round() + 1)), null));
         answered++;
       } catch (SQLException lost) {
-        assertThat(lost.getMessage()).contains("changed by others");
+        assertThat(lost.getMessage()).contains("modified concurrently");
       }
     }
     return answered;
