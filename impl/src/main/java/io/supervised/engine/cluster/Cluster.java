@@ -67,6 +67,7 @@ public final class Cluster {
   private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
   private volatile Optional<DirectWrites> directWrites = Optional.empty();
   private volatile @Nullable CommitTargets commitTargets;
+  private volatile Optional<ContainerReplica> container = Optional.empty();
 
   /**
    * Creates an unconnected instance.
@@ -205,6 +206,14 @@ public final class Cluster {
     }
   }
 
+  /** As {@link #evict}, without a probe, for a member that is proved dead. It stays if its process is still connected, as a new incarnation. */
+  public void evictDead(Member dead) {
+    GridConnection open = connection;
+    if (open != null) {
+      open.grid().channel().removeDead(dead.data());
+    }
+  }
+
   /**
    * Starts the replicated data, and begins to report changes of the consistent hash.
    *
@@ -258,6 +267,7 @@ public final class Cluster {
             ? options.store().get()::storage
             : () -> CommitTargets.Storage.NONE,
         replica::view);
+    container = Optional.of(replica);
     replica.attach();
     BooleanSupplier owesEntries = keepCopyInMerges(cache, map, events, senders);
     catchUp.ifPresent(
@@ -403,6 +413,7 @@ public final class Cluster {
     GridConnection open = connection;
     if (open != null) {
       directWrites.ifPresent(DirectWrites::close);
+      container.ifPresent(replica -> QuietCloser.closeQuietly("listener", replica::detach));
       replicas.ifPresent(tracked -> QuietCloser.closeQuietly("replicas", tracked::leave));
       catchUp.ifPresent(CatchUpGuard::close);
       open.close();

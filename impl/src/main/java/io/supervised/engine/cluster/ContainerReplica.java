@@ -8,15 +8,17 @@ import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.DirectWrites.Topology;
 import io.supervised.engine.registry.store.Store;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.infinispan.Cache;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.distribution.DistributionInfo;
 import org.infinispan.distribution.DistributionManager;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.distribution.ch.KeyPartitioner;
@@ -25,7 +27,10 @@ import org.infinispan.metadata.EmbeddedMetadata;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.notifications.cachemanagerlistener.annotation.ViewChanged;
+import org.infinispan.notifications.cachemanagerlistener.event.ViewChangedEvent;
 import org.infinispan.remoting.transport.Address;
+import org.infinispan.remoting.transport.Transport;
 import org.infinispan.topology.CacheTopology.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -36,17 +41,17 @@ public final class ContainerReplica implements DirectWrites.Replica {
   private final InternalDataContainer<Object, Object> container;
   private final KeyPartitioner partitioner;
   private final DistributionManager distribution;
+  private final Transport transport;
   private final Optional<Store> journals;
   private final DirectWrites writes;
   private volatile @Nullable Converted last;
-  private volatile @Nullable CachedView cachedView;
 
-  /** Every write reads the view, and it seldom changes. */
-  private record CachedView(
-      LocalizedCacheTopology topology, List<Address> reachable, GridView view) {}
-
+  /** Every write reads the view and the owners, and they seldom change. */
   private record Converted(
-      LocalizedCacheTopology from, @Nullable Topology stable) {}
+      LocalizedCacheTopology from,
+      int viewId,
+      GridView view,
+      @Nullable Topology owners) {}
 
   @SuppressWarnings("unchecked") // the container holds the storage format
   ContainerReplica(Cache<String, byte[]> cache, Optional<Store> store, DirectWrites writes) {
@@ -54,6 +59,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
     this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
     this.partitioner = ComponentRegistry.componentOf(cache, KeyPartitioner.class);
     this.distribution = cache.getAdvancedCache().getDistributionManager();
+    this.transport = cache.getAdvancedCache().getRpcManager().getTransport();
     this.journals = store.filter(present -> !present.isShared());
     this.writes = writes;
   }
@@ -64,6 +70,7 @@ public final class ContainerReplica implements DirectWrites.Replica {
       NewestEntrySegment.install(container);
     }
     cache.addListener(this);
+    cache.getCacheManager().addListener(this);
     writes.attach(this);
   }
 
@@ -72,46 +79,68 @@ public final class ContainerReplica implements DirectWrites.Replica {
     writes.topologyChanged();
   }
 
+  /** A node leaves the view long before it leaves the topology, above all if it was the coordinator. */
+  @ViewChanged
+  public void viewChanged(ViewChangedEvent event) {
+    writes.topologyChanged();
+  }
+
+  /** The application's cache manager outlives this node. */
+  void detach() {
+    cache.getCacheManager().removeListener(this);
+  }
+
   @Override
-  @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
-  public @Nullable Topology stableTopology() {
-    LocalizedCacheTopology topology = distribution.getCacheTopology();
-    Converted converted = last;
-    if (converted == null || converted.from() != topology) {
-      converted = new Converted(topology, convert(topology));
-      last = converted; // a racing thread computes the same value
-    }
-    return cache.getStatus().allowInvocations() ? converted.stable() : null;
+  public @Nullable Topology topology() {
+    return cache.getStatus().allowInvocations() ? converted().owners() : null;
   }
 
   /** The nodes that hold the data grid at present. */
-  @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
   GridView view() {
-    LocalizedCacheTopology topology = distribution.getCacheTopology();
-    List<Address> reachable = cache.getCacheManager().getMembers();
-    CachedView known = cachedView;
-    if (known == null || known.topology() != topology || !known.reachable().equals(reachable)) {
-      known = new CachedView(topology, reachable, GridViews.of(topology, reachable));
-      cachedView = known; // a racing thread computes the same value
-    }
-    return known.view();
+    return converted().view();
   }
 
-  private @Nullable Topology convert(LocalizedCacheTopology topology) {
-    if (topology.getPhase() != Phase.NO_REBALANCE || !topology.isConnected()) {
+  @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
+  private Converted converted() {
+    LocalizedCacheTopology topology = distribution.getCacheTopology();
+    int viewId = transport.getViewId(); // before the members, which may then only be newer
+    Converted known = last;
+    if (known == null || known.from() != topology || known.viewId() != viewId) {
+      List<Address> reachable = transport.getMembers();
+      known = new Converted(
+          topology, viewId, GridViews.of(topology, reachable), ownersIn(topology, reachable));
+      last = known; // a racing thread computes the same value
+    }
+    return known;
+  }
+
+  private @Nullable Topology ownersIn(LocalizedCacheTopology topology, List<Address> reachable) {
+    if (topology.getPhase() == Phase.CONFLICT_RESOLUTION || !topology.isConnected()) {
       return null;
     }
-    List<List<UUID>> owners = IntStream.range(0, topology.getCurrentCH().getNumSegments())
-        .mapToObj(segment -> topology.getSegmentDistribution(segment).writeOwners().stream()
-            .map(OwnCacheManager::uuid)
-            .toList())
-        .toList();
+    List<List<UUID>> all = new ArrayList<>();
+    List<List<UUID>> reached = new ArrayList<>();
+    List<UUID> present = OwnCacheManager.uuids(reachable);
+    for (int segment = 0; segment < topology.getCurrentCH().getNumSegments(); segment++) {
+      DistributionInfo owners = topology.getSegmentDistribution(segment);
+      all.add(OwnCacheManager.uuids(owners.writeOwners()));
+      reached.add(
+          Collections.disjoint(owners.readOwners(), reachable)
+              ? List.of()
+              : among(all.get(segment), present));
+    }
     // the sides of a network partition number their topologies independently
     long id =
-        (long) topology.getTopologyId() << Integer.SIZE | Integer.toUnsignedLong(owners.hashCode());
-    List<UUID> nodes =
-        topology.getActualMembers().stream().map(OwnCacheManager::uuid).toList();
-    return new Topology(id, nodes, key -> owners.get(partitioner.getSegment(key)));
+        (long) topology.getTopologyId() << Integer.SIZE | Integer.toUnsignedLong(all.hashCode());
+    return new Topology(
+        id,
+        among(OwnCacheManager.uuids(topology.getActualMembers()), present),
+        key -> reached.get(partitioner.getSegment(key)),
+        topology.getPhase() == Phase.NO_REBALANCE && reached.equals(all));
+  }
+
+  private static List<UUID> among(List<UUID> nodes, List<UUID> present) {
+    return nodes.stream().filter(present::contains).toList();
   }
 
   @Override

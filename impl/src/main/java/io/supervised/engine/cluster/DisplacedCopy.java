@@ -7,7 +7,6 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.DirectWrites;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,7 +20,6 @@ import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
-import org.infinispan.remoting.transport.Address;
 
 /**
  * Sets the copy of a replicated registry aside when this node returns as an empty member. Infinispan would leave it in place, with entries that
@@ -91,7 +89,7 @@ public final class DisplacedCopy {
     if (includesThisNode(event.getWriteConsistentHashAtStart())
         && !includesThisNode(next)
         && cache.getStatus().allowInvocations()
-        && verdicts.get().hasOutlived(ids(next.getMembers()))) {
+        && verdicts.get().hasOutlived(OwnCacheManager.uuids(next.getMembers()))) {
       List<Map<String, byte[]>> copy = DistributedCache.copyOf(cache);
       sharer.add(copy);
       if (!copy.isEmpty()) {
@@ -125,9 +123,10 @@ public final class DisplacedCopy {
 
   private void endTransfer(TopologyChangedEvent<String, byte[]> event) {
     ConsistentHash next = event.getReadConsistentHashAtEnd();
-    List<UUID> sources = ids(event.getReadConsistentHashAtStart().getMembers());
+    List<UUID> sources =
+        OwnCacheManager.uuids(event.getReadConsistentHashAtStart().getMembers());
     long size = kept.stream().mapToLong(Map::size).sum();
-    if (whenDisplaced.needsOwnCopy(sources, ids(next.getMembers()))) {
+    if (whenDisplaced.needsOwnCopy(sources, OwnCacheManager.uuids(next.getMembers()))) {
       ClusterLog.LOG.copyRestored(size);
       kept.forEach(entries -> entries.forEach(this::putIfNewer));
       sharer.add(kept);
@@ -142,9 +141,5 @@ public final class DisplacedCopy {
       replica.putIfNewer(replica.segmentOf(key), key, entry);
       replica.journal(key, entry, () -> {}); // a compaction may have dropped it
     }
-  }
-
-  private static List<UUID> ids(Collection<Address> nodes) {
-    return nodes.stream().map(OwnCacheManager::uuid).toList();
   }
 }

@@ -9,6 +9,7 @@ import io.supervised.engine.cluster.patch.SegmentChecksums;
 import io.supervised.engine.cluster.patch.WriteTracking;
 import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import io.supervised.engine.registry.store.Store;
+import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -139,6 +140,10 @@ final class OwnCacheManager {
     manager.stop();
   }
 
+  static List<UUID> uuids(Collection<Address> nodes) {
+    return nodes.stream().map(OwnCacheManager::uuid).toList();
+  }
+
   static UUID uuid(Address address) {
     return new UUID(address.getMostSignificantBits(), address.getLeastSignificantBits());
   }
@@ -194,6 +199,9 @@ final class OwnCacheManager {
         .stateTransfer() // Infinispan rejects a value below the remote timeout
         .timeout(Math.max(REMOTE_TIMEOUT_MILLIS, options.startTimeout().toMillis()));
     cache.addModule(PrivateCacheConfigurationBuilder.class).consistentHashFactory(factory(options));
+    // Nothing expires, and the reaper would read all entries. With a store, Infinispan overrides
+    // both disableReaper() and a negative interval.
+    cache.expiration().wakeUpInterval(0);
     options.store().ifPresent(store -> addStore(store, cache));
     return cache.build();
   }
@@ -209,9 +217,7 @@ final class OwnCacheManager {
         .purgeOnStartup(!store.isShared()) // Infinispan insists, and the store ignores it
         .segmented(false)
         .withProperties(properties);
-    // Nothing expires, and the reaper would read all evicted entries. With a store, Infinispan
-    // overrides both disableReaper() and a negative interval.
-    cache.expiration().wakeUpInterval(0);
+
     cache
         .clustering()
         .stateTransfer()

@@ -280,6 +280,14 @@ public final class Node {
 
   private void onState(State state) {
     parts.observers.forEach(observer -> observer.accept(state));
+    if (!state
+        .peers()
+        .dead()
+        .isEmpty()) { // its children fail over before the next epoch removes it
+      state.members().stream()
+          .filter(member -> state.peers().isDead(member.id()))
+          .forEach(parts.connections.cluster()::evictDead);
+    }
     boolean promoted = state.leads() && !leading;
     leading = state.leads();
     if (promoted) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Commits every write of the registry in three steps: it replicates the entry to its owners, passes it to the store, and reports the outcome to the
  * {@link WriteListener}. The holder then applies the {@link io.supervised.engine.core.replica.WriteRule}.
  *
- * <p>An entry goes straight to its owners while the data grid is stable. Otherwise, and after a failure in any step, the {@link GridWriter}
+ * <p>An entry goes straight to its owners, again if they change meanwhile. After any other failure, the {@link GridWriter}
  * replicates it through Infinispan. The writes of one {@link io.supervised.engine.base.thread.Batch} share one message to each owner. Thread-safe;
  * only {@link #close} blocks.
  */
@@ -69,6 +69,10 @@ public final class Committer implements AutoCloseable {
       return;
     }
     announce(key, entry);
+    attempt(key, entry);
+  }
+
+  private void attempt(String key, ChildEntry entry) {
     Destination opened = directlyTo(key);
     if (opened == null) {
       grid.put(key, entry);
@@ -164,7 +168,13 @@ public final class Committer implements AutoCloseable {
     }
 
     private void sendToOwners() {
-      send(outcome -> to.targets().owners().write(key, frame, outcome), this::onReplies);
+      send(outcome -> to.targets().owners().write(key, frame, outcome), confirmed -> {
+        if (confirmed || before.hasLastedUntil(to.targets().view().get())) {
+          onReplies(confirmed);
+        } else {
+          attempt(key, entry);
+        }
+      });
     }
 
     void replicateWith(Write state) {

@@ -109,6 +109,17 @@ class GridSuspicionTest {
   }
 
   @Test
+  void a_dead_member_leaves_the_view_without_the_failure_detector() {
+    disableDetection();
+    other.simulateCrash();
+
+    await().atMost(SOON).until(() -> {
+      observer.removeDead(other.self());
+      return observer.members().size() == 1;
+    });
+  }
+
+  @Test
   void a_member_leaves_the_view_when_another_process_takes_its_port() throws Exception {
     disableDetection();
     other.simulateCrash();

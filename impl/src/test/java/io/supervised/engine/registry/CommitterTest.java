@@ -62,6 +62,18 @@ class CommitterTest {
   }
 
   @Test
+  void a_write_whose_owners_have_changed_goes_straight_to_the_new_ones() {
+    map.topology.set(2);
+    sent.get(0).ended(false);
+
+    sent.get(1).ended(true);
+    storing.get(0).run();
+
+    assertThat(listener.written).singleElement().asString().endsWith(" 2 2");
+    assertThat(committer.gridWrites()).isZero();
+  }
+
+  @Test
   void a_write_whose_report_fails_is_repeated() {
     listener.outOfMemory.set(true);
     sent.get(0).ended(true);

@@ -133,6 +133,13 @@ public final class GroupChannel {
     }
   }
 
+  /** As {@link #suspect(Set)}, without a probe, unless the member is still connected. */
+  public void removeDead(UUID dead) {
+    own(SuspectVerifier.class)
+        .ifPresent(
+            verifier -> verifier.convict(member -> dead.equals(ForkedFrameChannel.uuid(member))));
+  }
+
   /** As {@link #suspect(Set)}, for members that may be healthy, and so have this long to answer. Not for the application's channel. */
   public void suspect(Set<UUID> nodes, Duration silence) {
     own(SuspectVerifier.class)

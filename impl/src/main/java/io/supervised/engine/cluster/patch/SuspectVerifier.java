@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,6 +40,7 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
   private static final class Suspicion {
     int probes;
     boolean confirmed;
+    boolean dead;
 
     /** The probes of a member that is only watched; 0 once there is a reason to suspect it. */
     int patience;
@@ -86,6 +89,22 @@ public final class SuspectVerifier extends VERIFY_SUSPECT2 {
         .forEach(member -> suspicions.putIfAbsent(member, new Suspicion(patience)));
     if (next == null) {
       schedule(0);
+    }
+  }
+
+  /** Convicts, once, the members that are proved dead and have no open connection. Returns at once. */
+  public synchronized void convict(Predicate<Address> selected) {
+    for (Address member : members) {
+      if (selected.test(member) && !member.equals(local_addr) && !isConnected(member)) {
+        suspect(List.of(member), true); // in case the membership drops the conviction
+        Suspicion suspicion = requireNonNull(suspicions.get(member));
+        if (!suspicion.dead) {
+          suspicion.dead = true;
+          getTransport()
+              .getTimer()
+              .execute(() -> up_prot.up(new Event(Event.SUSPECT, List.of(member))));
+        }
+      }
     }
   }
 

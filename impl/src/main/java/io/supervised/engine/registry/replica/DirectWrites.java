@@ -3,6 +3,7 @@ package io.supervised.engine.registry.replica;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -33,10 +34,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the entry or the state of a child straight to the owners of its segment while the topology of the data grid is stable.
+ * Sends the entry or the state of a child straight to the reachable owners of its segment, including those that are still receiving it.
  *
  * <p>An owner applies a write or a removal unless it has a newer entry, so their order of arrival does not matter. It confirms only if its
- * topology is the sender's both before and afterwards. Any state transfer from that owner begins later, and so includes the change. Without the
+ * topology is the sender's both before and afterwards. Any state transfer from that owner to another node begins later, and so includes the change. Without the
  * confirmation of every owner, the holder repeats a write through the data grid. Thread-safe; no method blocks.
  */
 public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Receiver {
@@ -44,7 +45,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private static final int MIN_DELTA_BYTES = 4_096;
 
   private static final long SWEEP_MILLIS = 1_000;
-  private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Short.BYTES + Integer.BYTES;
+  private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Short.BYTES;
 
   private static final int WHOLE = 1;
   private static final int DELTA = 2;
@@ -61,9 +62,9 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   /** This node's entries in the data grid. Thread-safe; no method blocks. */
   public interface Replica {
-    /** Null while entries move between nodes, and unless the data grid runs. */
+    /** Null while a merge compares the entries, and unless the data grid runs. */
     @Nullable
-    Topology stableTopology();
+    Topology topology();
 
     /** The segment of a key, which a child's entry and its state share. */
     int segmentOf(String key);
@@ -87,9 +88,13 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   /**
    * The owners of the keys at one time.
    *
-   * @param id differs for topologies that differ
+   * @param id differs for topologies that differ, but does not depend on which nodes are reachable
+   * @param nodes the reachable nodes
+   * @param owners the reachable owners of a key; empty if none of them has its segment yet
+   * @param stable whether all nodes are reachable, and no entries move between them
    */
-  public record Topology(long id, List<UUID> nodes, Function<String, List<UUID>> owners) {}
+  public record Topology(
+      long id, List<UUID> nodes, Function<String, List<UUID>> owners, boolean stable) {}
 
   private final UUID self;
   private final Supplier<Set<UUID>> withoutObservers;
@@ -152,21 +157,29 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     topologyChanged();
   }
 
-  /** Ends the writes in flight, whose owners may never reply. */
+  /** Ends the writes that began with other owners, some of which may never reply. */
   public void topologyChanged() {
     requests.clear();
     replies.clear();
-    inFlight.keySet().forEach(this::fail);
+    Topology current = topology();
+    Batch.run(() -> inFlight.forEach((id, write) -> {
+      if (current == null
+          || current.id() != write.topology.id()
+          || !current.nodes().equals(write.topology.nodes())) {
+        fail(id);
+      }
+    }));
   }
 
-  /** Whether the topology allows direct writes at present. */
+  /** Whether the topology allows removals at present. A state transfer or an unreachable owner could bring a removed entry back. */
   public boolean isStable() {
-    return stableTopology() != null;
+    Topology topology = topology();
+    return topology != null && topology.stable();
   }
 
-  private @Nullable Topology stableTopology() {
+  private @Nullable Topology topology() {
     Replica local = replica;
-    return local == null ? null : local.stableTopology();
+    return local == null ? null : local.topology();
   }
 
   // ---- at the holder
@@ -183,15 +196,15 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   private boolean write(String key, byte[] entry, byte @Nullable [] state, Outcome outcome) {
     Replica local = replica;
-    Topology topology = local == null ? null : local.stableTopology();
-    if (local == null || topology == null) {
+    Topology topology = topology();
+    List<UUID> owners = topology == null ? List.of() : topology.owners().apply(key);
+    if (local == null || topology == null || owners.isEmpty()) {
       return false;
     }
-    List<UUID> owners = topology.owners().apply(key);
     List<UUID> notified = RegistryKey.isState(key) ? List.of() : notified(topology, owners);
     byte[] base = state != null || entry.length < MIN_DELTA_BYTES ? null : local.get(key);
     Optional<byte[]> delta = base == null ? Optional.empty() : BinaryDelta.between(base, entry);
-    long id = begin(owners, notified, reply -> {
+    long id = begin(topology, owners, notified, reply -> {
       if (reply != CONFIRMED) {
         unconfirmed.run();
       }
@@ -247,23 +260,23 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   }
 
   private void beginRemoval(String key, byte[] entry, IntConsumer ended) {
-    Topology topology = stableTopology();
+    Topology topology = topology();
     byte[] versions = EntryCodec.versionsOf(entry).orElse(null);
-    if (versions == null || topology == null) {
+    if (versions == null || topology == null || !topology.stable()) {
       ended.accept(versions == null ? SUPERSEDED : REFUSED);
       return;
     }
     List<UUID> owners = topology.owners().apply(key);
-    long id = begin(owners, List.of(), ended);
+    long id = begin(topology, owners, List.of(), ended);
     send(owners, id, request(REMOVE, id, topology, key, versions));
     if (owners.contains(self)) {
       applyRemoval(topology.id(), key, versions, reply -> onReply(self, id, reply));
     }
   }
 
-  private long begin(List<UUID> owners, List<UUID> notified, IntConsumer ended) {
+  private long begin(Topology topology, List<UUID> owners, List<UUID> notified, IntConsumer ended) {
     long id = ids.incrementAndGet();
-    inFlight.put(id, new Write(owners, notified, ended));
+    inFlight.put(id, new Write(topology, owners, notified, ended));
     scheduleSweep();
     if (replica == null) { // closed meanwhile, so no sweep may follow
       fail(id);
@@ -282,7 +295,11 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   private static byte[] request(
       int kind, long id, Topology topology, String key, byte[]... contents) {
-    WireOutput out = new WireOutput(HEADER_BYTES + key.length() + 1 + contents[0].length);
+    int size = HEADER_BYTES + key.length(); // exact for most keys, which saves a copy
+    for (byte[] content : contents) {
+      size += Integer.BYTES + content.length;
+    }
+    WireOutput out = new WireOutput(size);
     out.writeByte(kind);
     out.writeLong(id);
     out.writeLong(topology.id());
@@ -329,12 +346,14 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   /** A write or a removal in flight. */
   private static final class Write {
+    private final Topology topology;
     private final List<UUID> missing;
 
     /** Receives the first reply that is no confirmation, or the last confirmation. */
     private final IntConsumer ended;
 
-    Write(List<UUID> owners, List<UUID> notified, IntConsumer ended) {
+    Write(Topology topology, List<UUID> owners, List<UUID> notified, IntConsumer ended) {
+      this.topology = topology;
       this.missing = new ArrayList<>(owners);
       missing.addAll(notified);
       this.ended = ended;
@@ -478,7 +497,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   }
 
   private boolean isCurrent(long topology) {
-    Topology own = stableTopology();
+    Topology own = topology();
     return own != null && own.id() == topology;
   }
 }

@@ -141,7 +141,8 @@ class DirectWritesTest {
   @Test
   void an_owner_in_another_topology_does_not_apply_the_write() {
     Owner other = grid.owners.get(1);
-    other.topology = new DirectWrites.Topology(2, SimulatedOwners.IDS, key -> SimulatedOwners.IDS);
+    other.topology =
+        new DirectWrites.Topology(2, SimulatedOwners.IDS, key -> SimulatedOwners.IDS, true);
     write(STATE);
     grid.deliverAll();
     assertThat(outcomes).containsExactly(false);
@@ -183,8 +184,41 @@ class DirectWritesTest {
     }
     write(STATE);
     grid.holder().writes.topologyChanged();
+    assertThat(outcomes).as("a late notice of the present topology").containsExactly(false);
+
+    grid.holder().topology = withoutTheLastOwner();
+    grid.holder().writes.topologyChanged();
     grid.deliverAll();
     assertThat(outcomes).containsExactly(false, false);
+  }
+
+  @Test
+  void a_write_skips_an_unreachable_owner_but_a_removal_waits() {
+    grid.holder().topology = withoutTheLastOwner();
+
+    write(STATE);
+    grid.deliverAll();
+    grid.holder().writes.tryRemove(KEY, STATE, outcomes::add);
+    grid.deliverAll();
+
+    assertThat(outcomes).containsExactly(true, false);
+    assertThat(grid.owners)
+        .map(owner -> owner.entries.containsKey(KEY))
+        .containsExactly(true, true, false);
+  }
+
+  @Test
+  void a_write_without_a_reachable_owner_is_not_sent() {
+    grid.holder().topology =
+        new DirectWrites.Topology(1, List.of(grid.holder().id), key -> List.of(), false);
+
+    assertThat(grid.holder().writes.write(KEY, STATE, outcomes::add)).isFalse();
+    assertThat(outcomes).isEmpty();
+  }
+
+  private static DirectWrites.Topology withoutTheLastOwner() {
+    List<UUID> reachable = SimulatedOwners.IDS.subList(0, 2);
+    return new DirectWrites.Topology(1, reachable, key -> reachable, false);
   }
 
   @Test
@@ -256,7 +290,7 @@ class DirectWritesTest {
     List<UUID> observed = new ArrayList<>();
     for (Owner node : grid.owners) {
       node.topology = new DirectWrites.Topology(
-          2, SimulatedOwners.IDS, key -> SimulatedOwners.IDS.subList(0, 2));
+          2, SimulatedOwners.IDS, key -> SimulatedOwners.IDS.subList(0, 2), true);
       node.writes.observe((key, entry) -> observed.add(node.id));
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Three owners of all keys, connected by a queue. The first is the holder. Each can hand its entries to a fourth node, as a state transfer does. */
 final class SimulatedOwners {
   static final List<UUID> IDS = List.of(new UUID(0, 0), new UUID(0, 1), new UUID(0, 2));
-  private static final Topology FIRST = new Topology(1, IDS, key -> IDS);
+  private static final Topology FIRST = new Topology(1, IDS, key -> IDS, true);
 
   final List<Owner> owners = IDS.stream().map(Owner::new).toList();
   final Queue<Runnable> network = new ConcurrentLinkedQueue<>();
@@ -70,7 +70,7 @@ final class SimulatedOwners {
     }
 
     @Override
-    public @Nullable Topology stableTopology() {
+    public @Nullable Topology topology() {
       onStep.run();
       return checksOnlyBefore && applied ? FIRST : topology;
     }
