@@ -117,7 +117,7 @@ public final class ChildHost {
     children.put(plan.name(), live);
     listener.starting(live);
     try {
-      live.start();
+      threads.startQueue().add(live.start());
     } catch (RuntimeException | Error noThread) {
       forget(live);
       throw noThread;
@@ -189,14 +189,19 @@ public final class ChildHost {
     return Optional.ofNullable(children.get(name)).filter(LiveChild::isRunning);
   }
 
-  /** The running child of that name, or the queue that holds its calls until it runs again; null if there is neither. */
+  /** The running child of that name, or the queue that holds its calls until it runs again; otherwise null, and a queued start comes first. */
   public @Nullable Callee callee(String name) {
     WaitingCalls held = waiting.get(name);
     if (held != null) {
       return held;
     }
     LiveChild live = children.get(name);
-    return live != null && live.isRunning() ? live.calls() : null;
+    if (live != null && live.isRunning()) {
+      return live.calls();
+    } else if (live != null) {
+      threads.startQueue().prefer(live.start());
+    }
+    return null;
   }
 
   /** Holds the queued calls for a limited time for the next activation, after a call has ended the current one. */

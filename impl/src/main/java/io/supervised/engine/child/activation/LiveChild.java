@@ -64,6 +64,7 @@ public final class LiveChild implements EntityActivation, Movable {
   private final CommittingInstance committing;
   private final ActivationEnd end;
   private final EntityLife life;
+  private final Runnable start;
 
   private final ActivationResources resources = new ActivationResources();
   private final long createdNanos = System.nanoTime();
@@ -92,6 +93,7 @@ public final class LiveChild implements EntityActivation, Movable {
         .orElse(null);
     this.end = new ActivationEnd(this, host, timers, calls, mailbox);
     this.life = new EntityLife(this, committing, creation, host.deliveries(), host.threads());
+    this.start = () -> new ActivationStart(this, host, log, timers, keeper).begin();
   }
 
   @Override
@@ -453,9 +455,9 @@ public final class LiveChild implements EntityActivation, Movable {
 
   // ---- the start
 
-  void start() {
-    ActivationStart start = new ActivationStart(this, host, log, timers, keeper);
-    host.threads().execute(start::begin);
+  /** Always the same task, which must run once. */
+  Runnable start() {
+    return start;
   }
 
   /** Reads the start arguments; to be called before the instance is created. */

@@ -39,6 +39,7 @@ public final class ChildThreads implements AutoCloseable {
   private final ElasticPool callbacks;
   private final ElasticPool starts;
   private final ElasticPool internalCallbacks;
+  private final StartQueue startQueue;
   private final ClassLoader loader;
   private final Optional<ChildExecutors> managedExecutors;
   private final AtomicLong numbers = new AtomicLong();
@@ -89,6 +90,9 @@ public final class ChildThreads implements AutoCloseable {
         new ServerThreads(each, loader, submitter, timer), loader, pool, forCalls, forCallbacks));
     int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     this.starts = new ElasticPool(spares, pool, timer);
+    this.startQueue = new StartQueue(2 * spares, this::execute, (millis, task) -> {
+      var unused = schedule(task, millis);
+    });
     this.internalCallbacks = new ElasticPool(spares, forInternalCallbacks, timer);
     this.calls = new ElasticPool(
         spares, managedExecutors.map(ChildExecutors::calls).orElse(forCalls), timer);
@@ -121,6 +125,11 @@ public final class ChildThreads implements AutoCloseable {
 
   public void execute(Runnable task) {
     managedExecutors.map(ChildExecutors::starts).orElse(starts).execute(task);
+  }
+
+  /** Passes the starts of children to {@link #execute}. */
+  public StartQueue startQueue() {
+    return startQueue;
   }
 
   /** Runs calls, and rejects them once all threads have been blocked for two seconds. */
