@@ -37,7 +37,7 @@ public record HandoffReasons(Supplier<State> state, RouteHistory history)
   public Reason of(ClusterNode other) {
     State now = state.get();
     return now.members().stream()
-        .filter(member -> member.asNode().equals(other))
+        .filter(member -> member.asNode().equals(other) && !now.peers().isDead(member.id()))
         .findFirst()
         .map(member -> DepartureTracker.isLeavingOrDraining(now, member.id())
             ? Reason.DRAIN
