@@ -40,6 +40,15 @@ final class DueTimes {
     }
   }
 
+  /** Declares that the times from this one on are missing. */
+  void cutOff(Instant time) {
+    Due first = new Due(time, "");
+    if (cutoff == null || first.compareTo(cutoff) < 0) {
+      cutoff = first;
+      earliest.tailSet(first, true).clear();
+    }
+  }
+
   /** Removes and returns a child that is due. */
   Optional<String> poll(Instant now) {
     return hasDue(now)
@@ -54,13 +63,18 @@ final class DueTimes {
   /** The time from which {@link #hasDue} or {@link #needsRefill} may hold, unless a time is added. */
   Instant nextCheck() {
     Instant due = earliest.isEmpty() ? Instant.MAX : earliest.first().time();
-    return cutoff != null && earliest.size() <= CAPACITY / 2 ? Instant.MIN : due;
+    return due.isBefore(refillTime()) ? due : refillTime();
   }
 
   boolean needsRefill(Instant now) {
-    return cutoff != null
-        && earliest.size() <= CAPACITY / 2
-        && cutoff.time().isBefore(now.plus(READ_AHEAD));
+    return refillTime().isBefore(now);
+  }
+
+  private Instant refillTime() {
+    if (cutoff == null || earliest.size() > CAPACITY / 2) {
+      return Instant.MAX;
+    }
+    return cutoff.time().isAfter(Instant.EPOCH) ? cutoff.time().minus(READ_AHEAD) : Instant.MIN;
   }
 
   /** The caller must then {@link #add} all times from the returned one on, or start over. */

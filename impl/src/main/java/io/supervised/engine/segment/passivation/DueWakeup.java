@@ -170,7 +170,7 @@ public final class DueWakeup {
       PassivatedIndex index = open.next();
       if (index.needsScan(now) && index.segment().mayWrite()) {
         scanning = true;
-        var unused = index.scan().whenComplete((read, failure) -> {
+        var unused = index.scan(now).whenComplete((read, failure) -> {
           scanning = false;
           if (failure == null && read) {
             scanNext(open, now);

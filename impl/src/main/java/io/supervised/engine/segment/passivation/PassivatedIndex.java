@@ -7,6 +7,7 @@ import io.supervised.engine.segment.hosting.HostedSegment;
 import io.supervised.engine.segment.hosting.PassivationListener;
 import io.supervised.engine.segment.hosting.SegmentThreads;
 import io.supervised.engine.segment.passivation.DueTimes.Due;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +19,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The due times and parked deliveries of one segment's passivated children, in bounded memory. For the thread of the segments, except for {@link #parked}. */
 final class PassivatedIndex implements PassivationListener {
 
   private static final int MAX_PARKED = 100;
   private static final long START_OVER_MILLIS = 5_000;
+
+  /** Later rows are not read yet, so that the start of a node does not grow with the table. */
+  private static final Duration LOOK_AHEAD = Duration.ofHours(1);
 
   private final HostedSegment segment;
   private final SegmentThreads threads;
@@ -125,7 +131,7 @@ final class PassivatedIndex implements PassivationListener {
   }
 
   /** Reads the segment in the background, without its states, and completes with whether that has succeeded. */
-  CompletionStage<Boolean> scan() {
+  CompletionStage<Boolean> scan(Instant now) {
     Due from = times.beginRefill(outdated);
     outdated = false;
     Map<String, ChildEntry> unwritten = new HashMap<>();
@@ -134,11 +140,14 @@ final class PassivatedIndex implements PassivationListener {
         .scan(
             (entries, archive) -> {
               entries.putAll(unwritten);
-              archive.ifPresent(rows -> addDueRows(rows, entries, from));
-              return select(entries, from);
+              Optional<Instant> unread =
+                  archive.flatMap(rows -> addDueRows(rows, entries, from, now.plus(LOOK_AHEAD)));
+              return select(entries, from, unread);
             },
             found -> {
+              found.unread().ifPresent(times::cutOff);
               found.due().forEach(this::add);
+              changed.run();
               moreParked = false;
               found
                   .parked()
@@ -153,13 +162,16 @@ final class PassivatedIndex implements PassivationListener {
         });
   }
 
-  private record Found(List<Due> due, Map<String, ChildEntry> parked) {}
+  private record Found(List<Due> due, Map<String, ChildEntry> parked, Optional<Instant> unread) {}
 
   /**
    * Adds the rows that {@link #select} may need. The time of a cron tick depends on the bean, so the table lists those children first, together with
-   * those that have parked deliveries. Of the others, more than fit into the index are read, or all, so that the cutoff is right.
+   * those that have parked deliveries. Of the others, it reads those up to a time, or as many as fit into the index.
+   *
+   * @return the time of the first row that was not read
    */
-  private void addDueRows(ArchiveReader archive, Map<String, ChildEntry> entries, Due from) {
+  private Optional<Instant> addDueRows(
+      ArchiveReader archive, Map<String, ChildEntry> entries, Due from, Instant until) {
     archive.forEachDue(segment.number, 0, (key, row) -> {
       if (ArchiveReader.covers(key)) {
         entries.putIfAbsent(key, row);
@@ -168,9 +180,12 @@ final class PassivatedIndex implements PassivationListener {
     });
     long first = from.time().isAfter(Instant.EPOCH) ? from.time().toEpochMilli() : 1;
     List<Long> added = new ArrayList<>();
+    AtomicReference<@Nullable Instant> unread = new AtomicReference<>();
     archive.forEachDue(segment.number, first, (key, row) -> {
       long time = row.dueMillis();
-      if (added.size() > DueTimes.CAPACITY && time > added.get(added.size() - 1)) {
+      if (time > until.toEpochMilli()
+          || (added.size() > DueTimes.CAPACITY && time > added.get(added.size() - 1))) {
+        unread.set(Instant.ofEpochMilli(time));
         return false;
       }
       if (ArchiveReader.covers(key) && entries.putIfAbsent(key, row) == null && time > first) {
@@ -178,9 +193,10 @@ final class PassivatedIndex implements PassivationListener {
       }
       return true;
     });
+    return Optional.ofNullable(unread.get());
   }
 
-  private Found select(Map<String, ChildEntry> entries, Due from) {
+  private Found select(Map<String, ChildEntry> entries, Due from, Optional<Instant> unread) {
     List<Due> due = entries.entrySet().stream()
         .flatMap(
             each -> dueTime
@@ -192,6 +208,6 @@ final class PassivatedIndex implements PassivationListener {
         .limit(DueTimes.CAPACITY + 1) // the last one becomes the cutoff
         .toList();
     entries.values().removeIf(entry -> entry.parked() == 0);
-    return new Found(due, entries);
+    return new Found(due, entries, unread);
   }
 }

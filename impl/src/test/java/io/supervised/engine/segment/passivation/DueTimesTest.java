@@ -46,6 +46,21 @@ class DueTimesTest {
   }
 
   @Test
+  void unread_times_are_refilled_shortly_before_they_are_due_and_need_no_check_until_then() {
+    Instant unread = Instant.ofEpochSecond(1_000);
+    DueTimes times = new DueTimes();
+    times.add(new Due(unread.plusSeconds(1), "after an unread one"));
+    times.cutOff(unread);
+    times.add(new Due(unread, "among the unread ones"));
+
+    assertThat(times.hasDue(Instant.MAX)).isFalse();
+    assertThat(times.nextCheck()).isBetween(unread.minusSeconds(60), unread.minusSeconds(1));
+    assertThat(times.needsRefill(unread.minusSeconds(60))).isFalse();
+    assertThat(times.needsRefill(unread.minusSeconds(1))).isTrue();
+    assertThat(times.beginRefill(false)).isEqualTo(new Due(unread, ""));
+  }
+
+  @Test
   void nothing_needs_a_check_before_the_earliest_time() {
     DueTimes times = new DueTimes();
     assertThat(times.nextCheck()).isEqualTo(Instant.MAX);

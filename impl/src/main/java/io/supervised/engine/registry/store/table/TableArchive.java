@@ -52,6 +52,10 @@ final class TableArchive implements EntryArchive {
   private static final String OF_PASSIVATED =
       " FROM supervised_entry WHERE cluster_name = ? AND status = " + PASSIVATED;
   private static final int DUE_PAGE = 128;
+
+  /** Most callers stop at the first child. */
+  private static final int FIRST_DUE_PAGE = 2;
+
   private static final int STATES_PER_QUERY = 64;
 
   /** A pool may hand out a few broken connections. */
@@ -294,25 +298,22 @@ final class TableArchive implements EntryArchive {
   /** Pages by the due time alone, because a database may sort text by other rules than it compares it. */
   @Override
   public void forEachDue(int segment, long fromMillis, BiPredicate<String, byte[]> more) {
-    DuePage page = dueFrom(segment, fromMillis);
+    DuePage page = dueFrom(segment, fromMillis, FIRST_DUE_PAGE);
     while (page.children().stream()
             .allMatch(due -> more.test(due.entry().getKey(), due.entry().getValue()))
         && page.next().isPresent()) {
-      page = dueFrom(segment, page.next().getAsLong());
+      page = dueFrom(segment, page.next().getAsLong(), DUE_PAGE);
     }
   }
 
-  private DuePage dueFrom(int segment, long millis) {
+  private DuePage dueFrom(int segment, long millis, int size) {
     return query(lookups, connection -> {
       List<Due> page = due(
-          connection,
-          segment,
-          ">= ? ORDER BY due_at" + Dialect.of(connection).limit(DUE_PAGE),
-          millis);
-      if (page.size() < DUE_PAGE) {
+          connection, segment, ">= ? ORDER BY due_at" + Dialect.of(connection).limit(size), millis);
+      if (page.size() < size) {
         return new DuePage(page, OptionalLong.empty());
       }
-      long last = page.get(DUE_PAGE - 1).millis();
+      long last = page.get(size - 1).millis();
       page.removeIf(due -> due.millis() == last);
       page.addAll(due(connection, segment, "= ?", last));
       return new DuePage(page, OptionalLong.of(last + 1));
