@@ -233,7 +233,10 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public void announceLater(String child) {
-    threads.after(ANNOUNCE_START_MILLIS, () -> supervisor.announceStart(child));
+    threads.afterIf(
+        ANNOUNCE_START_MILLIS,
+        () -> supervisor.isStarting(child),
+        () -> supervisor.announceStart(child));
   }
 
   @Override

@@ -127,8 +127,7 @@ final class ReplicatingStateWriter implements StateWriter {
   @Override
   public Optional<CompletionStage<Boolean>> awaitEntry() {
     return request.aheadOfEntry()
-        ? Optional.of(
-            decisions.askLater(() -> request.activation().awaitEntry(request.token()), false))
+        ? Optional.of(decisions.ask(() -> request.activation().awaitEntry(request.token()), false))
         : Optional.empty();
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -83,6 +84,15 @@ public final class SegmentThreads implements AutoCloseable {
   /** Runs a task on the thread of the segments after a delay. */
   public void after(long millis, Runnable task) {
     timer.after(millis, () -> execute(task));
+  }
+
+  /** As {@link #after}, but wakes that thread only if the task is still needed. The condition must be thread-safe. */
+  void afterIf(long millis, BooleanSupplier needed, Runnable task) {
+    timer.after(millis, () -> {
+      if (needed.getAsBoolean()) {
+        execute(task);
+      }
+    });
   }
 
   /** Runs a read and passes on either its result or its failure: always one of the two. */
