@@ -410,6 +410,8 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Werror</arg>
+            <!-- Linking each concatenation at its first use slows the start of a node and its first failover. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>${doclint}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
