@@ -7,6 +7,7 @@ import io.supervised.comparison.row.Crashes;
 import io.supervised.comparison.row.Events;
 import io.supervised.comparison.row.Idleness;
 import io.supervised.comparison.row.IndexedCalls;
+import io.supervised.comparison.row.LifeCounts;
 import io.supervised.comparison.row.Lives;
 import io.supervised.comparison.row.ManyLives;
 import io.supervised.comparison.row.Row;
@@ -50,6 +51,7 @@ public final class Comparison {
           "production-lives",
           new Workload(Workload.Work.LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS),
           Product.JDBC),
+      new LifeCounts(),
       new ManyLives(
           new Workload(Workload.Work.PURGED_LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS)),
       new Transfers("transfers", new Workload(Workload.Work.TRANSFER, true, ""), Product.HAZELCAST),
@@ -64,9 +66,11 @@ public final class Comparison {
       new WakeUps(),
       new Starts(),
       new Idleness(),
-      new Crashes(),
+      new Crashes("crashes", Workload.PLAIN),
+      new Crashes("durable-crashes", new Workload(Workload.Work.COUNTER, true, "")),
       new Changes(),
-      new ColdStarts());
+      new ColdStarts("cold", 1),
+      new ColdStarts("cold-cluster", 3));
 
   private Comparison() {}
 

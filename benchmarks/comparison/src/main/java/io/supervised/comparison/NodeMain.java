@@ -92,7 +92,12 @@ final class NodeMain {
       case "processor" ->
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+      case "waits" -> ProcessCounts.waits();
+      case "writes" -> ProcessCounts.writes();
+      case "allocated" -> ProcessCounts.allocatedBytes();
       case "lives" -> lives.get();
+      case "each-life" ->
+        medianOfEach(IntStream.range(0, Integer.parseInt(question[1])), unused -> live());
       case "transfers" -> teller.transfers();
       case "attempts" -> contender.attempts();
       case "heap" -> heap();

@@ -5,6 +5,7 @@ import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.List;
 
 /** A node in a process of its own, seen from here. */
 public final class NodeProcess {
@@ -12,15 +13,13 @@ public final class NodeProcess {
   private final LaunchedProcess process;
 
   /** Starts it, and does not wait. What it logs is in a file beside the results. */
-  NodeProcess(Product product, int number, int size, Workload workload) {
+  NodeProcess(Product product, int number, int size, Workload workload, List<String> options) {
     process = Launcher.jvm(NodeMain.class, product.name(), number, size)
         .options(
             workload.options(),
+            options,
             "-Xms256m",
             "-Xmx1g",
-            // as root, shortens the warm-up where busy threads would starve the JIT compilers
-            "-XX:ThreadPriorityPolicy=1",
-            "-XX:CompilerThreadPriority=-15",
             "-XX:+DisplayVMOutputToStderr",
             // without it, CompletableFuture begins a thread for each task on a machine with two
             // cores

@@ -8,8 +8,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAccumulator;
 
-/** Asks each of some counters, whose node has died, until it has answered once. */
+/** Changes each of some counters, whose node has died, until that has succeeded once. */
 final class Recovery {
 
   private static final int MOST_UNDER_WAY = 512;
@@ -20,6 +21,8 @@ final class Recovery {
   private final Semaphore room = new Semaphore(MOST_UNDER_WAY);
   private final AtomicInteger silent;
   private final Contender contender;
+  private final long begun = System.nanoTime();
+  private final LongAccumulator firstAnswer = new LongAccumulator(Math::min, Long.MAX_VALUE);
 
   private Recovery(Contender contender, BitSet counters) {
     this.contender = contender;
@@ -27,16 +30,17 @@ final class Recovery {
     counters.stream().forEach(due::add);
   }
 
-  /** How long it takes until all have answered. */
-  static double millis(Contender contender, BitSet counters) throws InterruptedException {
-    long begun = System.nanoTime();
+  /** The milliseconds until the first one has answered and until all have, with a space between them. */
+  static String millis(Contender contender, BitSet counters) throws InterruptedException {
+    Recovery recovery = new Recovery(contender, counters);
     ScheduledExecutorService pauses = Executors.newSingleThreadScheduledExecutor();
     try {
-      new Recovery(contender, counters).run(pauses);
+      recovery.run(pauses);
     } finally {
       pauses.shutdownNow();
     }
-    return (System.nanoTime() - begun) / 1e6;
+    return recovery.firstAnswer.doubleValue() / 1e6 + " "
+        + (System.nanoTime() - recovery.begun) / 1e6;
   }
 
   private void run(ScheduledExecutorService pauses) throws InterruptedException {
@@ -50,10 +54,11 @@ final class Recovery {
   }
 
   private void ask(int counter, ScheduledExecutorService pauses) {
-    var unused = Answers.within(PATIENCE_MILLIS, () -> contender.add(counter, 0))
+    var unused = Answers.within(PATIENCE_MILLIS, () -> contender.add(counter, 1))
         .whenComplete((value, failed) -> {
           room.release();
           if (failed == null) {
+            firstAnswer.accumulate(System.nanoTime() - begun);
             silent.decrementAndGet();
           } else if (!pauses.isShutdown()) {
             var unusedTask =

@@ -132,7 +132,9 @@ final class SupervisedContender implements Contender {
   }
 
   private static Class<? extends Numbered> bean(int counter) {
-    boolean hot = WORKLOAD.durable() && counter >= WorkloadCalls.FIRST_HOT;
+    boolean hot = WORKLOAD.durable()
+        && counter >= WorkloadCalls.FIRST_HOT
+        && counter < WorkloadCalls.COUNTERS;
     if (WORKLOAD.work() == Workload.Work.ENTITY) {
       return OrderEntity.class;
     } else if (WORKLOAD.work() == Workload.Work.ORDER) {

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
  * @param database the JDBC URL of a PostgreSQL database that must also have it; empty for none
  */
 public record Workload(Work work, boolean durable, String database, Setup setup) {
-  static final Workload PLAIN = new Workload(Work.COUNTER, false, "");
+  public static final Workload PLAIN = new Workload(Work.COUNTER, false, "");
   public static final int IN_FLIGHT = 64;
 
   /** How Supervised is configured. */

@@ -2,15 +2,12 @@ package io.supervised.comparison.row;
 
 import io.supervised.comparison.Cluster;
 import io.supervised.comparison.Product;
+import io.supervised.comparison.Workload;
+import java.util.BitSet;
 import java.util.List;
 
-/** A process with one node, from its start to the first answer. */
-public final class ColdStarts implements Row {
-
-  @Override
-  public String name() {
-    return "cold";
-  }
+/** Nodes that start together, each in a process of its own, from their start to the first answer. */
+public record ColdStarts(String name, int nodes) implements Row {
 
   @Override
   public List<Product> products() {
@@ -20,10 +17,10 @@ public final class ColdStarts implements Row {
   @Override
   public void measure(Product product, Figures figures) throws Exception {
     long begun = System.nanoTime();
-    try (Cluster cluster = new Cluster(product, 1)) {
+    try (Cluster cluster = Cluster.withoutWarmUp(product, nodes, Workload.PLAIN)) {
       cluster.create(0, 1);
-      cluster.first().ask("recovery " + Cluster.text(cluster.first().here()));
-      figures.add("first answer of a process, ms", (System.nanoTime() - begun) / 1e6);
+      cluster.first().ask("recovery " + Cluster.text(BitSet.valueOf(new long[] {1})));
+      figures.add(name + ", first answer, ms", (System.nanoTime() - begun) / 1e6);
     }
   }
 }

@@ -20,7 +20,7 @@ public record WorkloadCalls(String name, Workload workload, Product peer) implem
   /** Counters from this number on are pipelined, where a product makes that distinction. */
   public static final int FIRST_HOT = 1_500;
 
-  private static final int COUNTERS = FIRST_HOT + 100;
+  public static final int COUNTERS = FIRST_HOT + 100;
 
   @Override
   public List<Product> products() {

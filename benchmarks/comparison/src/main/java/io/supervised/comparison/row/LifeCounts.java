@@ -1,0 +1,59 @@
+package io.supervised.comparison.row;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.comparison.Cluster;
+import io.supervised.comparison.Product;
+import io.supervised.comparison.Workload;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts the work of all three nodes for one life and for one start with its first change, with one caller that waits for every step. */
+public final class LifeCounts implements Row {
+
+  private static final int REPETITIONS = 1_000;
+
+  /** The ids of lives count from zero. */
+  private static final int FIRST_STARTED = 10 * REPETITIONS;
+
+  private static final List<String> COUNTS = List.of("waits", "writes", "allocated");
+
+  @Override
+  public String name() {
+    return "life-counts";
+  }
+
+  @Override
+  public List<Product> products() {
+    return List.of(Product.SUPERVISED);
+  }
+
+  @Override
+  public void measure(Product product, Figures figures) throws Exception {
+    try (Cluster cluster =
+        Cluster.withoutWarmUp(product, 3, new Workload(Workload.Work.LIFE, true, ""))) {
+      BitSet started = new BitSet();
+      started.set(FIRST_STARTED, FIRST_STARTED + REPETITIONS);
+      cluster.first().ask("each-life " + REPETITIONS); // loads the classes
+      count(cluster, "each-life " + REPETITIONS, "a life", figures);
+      count(cluster, "each " + Cluster.text(started), "a start", figures);
+    }
+  }
+
+  private static void count(Cluster cluster, String order, String subject, Figures figures)
+      throws IOException {
+    Map<String, Long> before = new HashMap<>();
+    for (String count : COUNTS) {
+      before.put(count, cluster.sum(count));
+    }
+    cluster.first().ask(order);
+    for (String count : COUNTS) {
+      figures.add(
+          subject + ", " + count,
+          (cluster.sum(count) - requireNonNull(before.get(count))) / (double) REPETITIONS);
+    }
+  }
+}
