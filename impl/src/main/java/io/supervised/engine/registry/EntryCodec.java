@@ -43,17 +43,22 @@ public final class EntryCodec {
   /** Precedes the desired state, with the last use and the earlier terminations. A passivated child has no room for them at its end. */
   private static final int EXTENDED = 7;
 
-  /** Room for an entry without its state, so that the state is copied into the buffer only once. */
   private static final int USUAL_BYTES = 256;
+
+  /** The entry of a state, without that state and the proposers. With the exact size, the state is copied only once. */
+  private static final int BYTES_AROUND_STATE = 158;
 
   private EntryCodec() {}
 
   /** Encodes an entry. */
   public static byte[] of(ChildEntry entry) {
-    WireOutput out = new WireOutput(USUAL_BYTES
-        + (entry.desired() instanceof DesiredState.SavedState saved
-            ? saved.state().bytes().length
-            : 0));
+    WireOutput out = new WireOutput(
+        entry.desired() instanceof DesiredState.SavedState saved
+            ? BYTES_AROUND_STATE
+                + saved.state().bytes().length
+                + entry.decided().grant().proposer().length()
+                + entry.written().grant().proposer().length()
+            : USUAL_BYTES);
     out.writeByte(FORMAT);
     write(entry.decided(), out);
     write(entry.written(), out);

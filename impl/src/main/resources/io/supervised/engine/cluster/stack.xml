@@ -8,7 +8,7 @@
        sock_conn_timeout="500ms" non_blocking_sends="true" max_send_queue="4096" tcp_nodelay="true" send_buf_size="640k"
        buffered_input_stream_size="65536" buffered_output_stream_size="65536"
        message_processing_policy="io.supervised.engine.cluster.patch.DirectDelivery"
-       bundler_type="no-bundler" use_vthreads="false"
+       bundler_type="io.supervised.engine.cluster.patch.SizedBundler" use_vthreads="false"
        thread_pool.min_threads="0" thread_pool.max_threads="200" thread_pool.keep_alive_time="30s"/>
   <TCPPING initial_hosts="@hosts@" port_range="0" num_discovery_runs="6" return_entire_cache="@partial@"/>
   <MERGE3 min_interval="500ms" max_interval="1500ms"/>

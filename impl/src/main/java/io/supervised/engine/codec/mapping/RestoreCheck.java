@@ -149,6 +149,9 @@ final class RestoreCheck {
    */
   @Nullable
   String finish(TreeNode tree, @Nullable Cycles cycles) {
+    if (cycles == null && !doubtful) {
+      return null;
+    }
     Set<TreeNode> inCycles =
         cycles == null || !schema.isStored() ? Set.of() : cycles.leadingToCycle();
     boolean adapted = inCycles.stream().anyMatch(AdaptedShapes::isAdapted);
