@@ -59,7 +59,8 @@ record LocalCallees(
 
   @Override
   public boolean isAboutToStart(String name) {
-    return !RegistrarNames.isRegistrar(name) && segments.isAboutToStart(name);
+    return !RegistrarNames.isRegistrar(name)
+        && (segments.isAboutToStart(name) || children.isStartQueued(name));
   }
 
   @Override

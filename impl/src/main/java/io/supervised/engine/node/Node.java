@@ -280,10 +280,8 @@ public final class Node {
 
   private void onState(State state) {
     parts.observers.forEach(observer -> observer.accept(state));
-    if (!state
-        .peers()
-        .dead()
-        .isEmpty()) { // its children fail over before the next epoch removes it
+    // The children of a dead member fail over before the next epoch removes it.
+    if (!state.peers().dead().isEmpty()) {
       state.members().stream()
           .filter(member -> state.peers().isDead(member.id()))
           .forEach(parts.connections.cluster()::evictDead);

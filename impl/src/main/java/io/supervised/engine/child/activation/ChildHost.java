@@ -204,6 +204,12 @@ public final class ChildHost {
     return null;
   }
 
+  /** Whether a child has been called, and only waits for its turn to start. */
+  public boolean isStartQueued(String name) {
+    LiveChild live = children.get(name);
+    return live != null && threads.startQueue().isPreferred(live.start());
+  }
+
   /** Holds the queued calls for a limited time for the next activation, after a call has ended the current one. */
   void holdCalls(LiveChild ended) {
     String name = ended.plan().name();

@@ -60,6 +60,11 @@ public final class StartQueue {
     }
   }
 
+  /** Whether a start is preferred, and has not begun. */
+  public synchronized boolean isPreferred(Runnable start) {
+    return called.contains(start);
+  }
+
   private void admit() {
     try {
       while (hasBacklog() && submitted + runningSince.size() < cores + 2 * blocked) {

@@ -46,6 +46,7 @@ public final class UnclaimedStates {
   private volatile Map<String, Problem> problems = Map.of();
   private volatile List<Member> scannedFor = List.of();
   private volatile long restsUntil = System.nanoTime();
+  private List<Member> lastMembers = List.of();
   private int checks;
 
   private record Unclaimed(String example, long count) {}
@@ -60,13 +61,16 @@ public final class UnclaimedStates {
     return problems.values();
   }
 
-  /** Scans after a change of membership, and periodically. Called by one thread. */
+  /** Scans periodically, and one interval after a change of membership, so that a failover has the CPU first. Called by one thread. */
   public void check(Executor blocking) {
     State now = state.get();
     boolean due = !scannedFor.equals(now.members())
         || (++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS) == 0
             && System.nanoTime() - restsUntil >= 0);
+    boolean settled = lastMembers.isEmpty() || lastMembers.equals(now.members());
+    lastMembers = now.members();
     if (due
+        && settled
         && now.hasQuorum()
         && lookup.registry().isOpen()
         && scanning.compareAndSet(false, true)) {

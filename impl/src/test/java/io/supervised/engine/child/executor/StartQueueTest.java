@@ -69,9 +69,11 @@ class StartQueueTest {
     tasks.remove().run();
 
     List.of(0, 4, 3, 4).forEach(child -> queue.prefer(starts.get(child)));
+    assertThat(starts).map(queue::isPreferred).containsExactly(false, false, false, true, true);
     runAll();
 
     assertThat(started).containsExactly("a", "e", "d", "b", "c");
+    assertThat(starts).noneMatch(queue::isPreferred);
   }
 
   @Test
