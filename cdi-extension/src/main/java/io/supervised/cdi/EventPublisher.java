@@ -51,6 +51,9 @@ final class EventPublisher implements SupervisorListener {
   private final Executor contexts;
   private final Map<Set<Annotation>, Boolean> observed = new ConcurrentHashMap<>();
 
+  /** Every start and stop asks for it, and annotation literals compute their hash codes by reflection. */
+  private volatile @Nullable Boolean watchesActivations;
+
   /**
    * Creates a publisher for the observers of a container.
    *
@@ -110,8 +113,13 @@ final class EventPublisher implements SupervisorListener {
 
   @Override
   public boolean watchesActivations() {
-    return isObserved(ANY_CHILD, ChildStarted.Literal.INSTANCE)
-        || isObserved(ANY_CHILD, ChildStopped.Literal.INSTANCE);
+    Boolean known = watchesActivations;
+    if (known == null) {
+      known = isObserved(ANY_CHILD, ChildStarted.Literal.INSTANCE)
+          || isObserved(ANY_CHILD, ChildStopped.Literal.INSTANCE);
+      watchesActivations = known;
+    }
+    return known;
   }
 
   @Override

@@ -4,10 +4,12 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.BeforeLastSnapshot;
 import io.supervised.ChildContext;
 import io.supervised.ChildState;
 import io.supervised.Entities;
 import io.supervised.Keep;
+import io.supervised.Stateful;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
@@ -19,14 +21,17 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +75,38 @@ class LifeWritesTest {
     }
   }
 
+  @SupervisedEntity
+  static class Note implements Stateful<String> {
+    static final List<String> CALLBACKS = new CopyOnWriteArrayList<>();
+
+    private String text = "";
+
+    void write(String next) {
+      text = next;
+    }
+
+    @Override
+    public String snapshot() {
+      CALLBACKS.add("snapshot");
+      return text;
+    }
+
+    @Override
+    public void restore(String kept) {
+      text = kept;
+    }
+
+    @BeforeLastSnapshot
+    void prepare() {
+      CALLBACKS.add("prepare");
+    }
+
+    @PreDestroy
+    void destroy() {
+      CALLBACKS.add("destroy");
+    }
+  }
+
   @BeforeAll
   static void start() {
     database = new TestDatabase();
@@ -81,6 +118,7 @@ class LifeWritesTest {
             "supervised.segments", "16",
             "supervised.call.deadline", "1m"),
         Order.class,
+        Note.class,
         Database.class);
   }
 
@@ -127,6 +165,17 @@ class LifeWritesTest {
     assertThat((writes() - before) / (double) LIVES).isBetween(5.0, 5.5);
     assertThat(DeletionMark.isMark(stateOf("life0").desired())).isTrue();
     live("life0");
+  }
+
+  @Test
+  void a_deleted_entity_runs_its_callbacks_but_takes_no_last_snapshot() {
+    Entities<Note> notes = node.supervisor().entities(Note.class);
+    notes.get("draft").write("obsolete");
+    Note.CALLBACKS.clear();
+
+    assertThat(notes.delete("draft")).isTrue();
+
+    assertThat(Note.CALLBACKS).containsExactly("prepare", "destroy");
   }
 
   @Test

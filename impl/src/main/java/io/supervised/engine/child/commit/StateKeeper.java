@@ -492,6 +492,9 @@ public final class StateKeeper {
 
   /** The stop cannot be refused, and a state beyond the size limit is better than a lost one. */
   private boolean takeLastCheckpoint() throws Exception {
+    if (replication.writer().isDeleted() && ledger.get().isEmpty()) {
+      return true; // only a ledger outlasts its entity
+    }
     try {
       return takeCheckpoint();
     } catch (SerializationException perhapsTooLarge) {

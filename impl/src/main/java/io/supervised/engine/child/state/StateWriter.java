@@ -62,6 +62,11 @@ public interface StateWriter {
     return WriteOutcome.ACTIVATION_ENDED.completed();
   }
 
+  /** Whether the record has been deleted together with the entry, so that no later state of this activation is stored. Never blocks. */
+  default boolean isDeleted() {
+    return false;
+  }
+
   /** Completes with whether the child is known to be terminated, so that no activation will read its state. */
   default CompletionStage<Boolean> isTerminated() {
     return CompletableFuture.completedStage(false);

@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostedSegment implements SegmentChildren {
 
-  private static final long ANNOUNCE_START_MILLIS = 1_000;
-
   public final int number;
 
   private final SegmentPlan plan;
@@ -233,10 +231,11 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public void announceLater(String child) {
-    threads.afterIf(
-        ANNOUNCE_START_MILLIS,
-        () -> supervisor.isStarting(child),
-        () -> supervisor.announceStart(child));
+    threads.afterAboutASecond(() -> {
+      if (supervisor.isStarting(child)) {
+        supervisor.announceStart(child);
+      }
+    });
   }
 
   @Override

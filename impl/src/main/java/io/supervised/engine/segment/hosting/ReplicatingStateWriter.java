@@ -45,6 +45,7 @@ final class ReplicatingStateWriter implements StateWriter {
   private volatile boolean ownRecord;
   private volatile boolean opened;
   private volatile boolean hasRow;
+  private volatile boolean deleted;
 
   /** Null before the activation has read its record. */
   private final AtomicReference<@Nullable Commit> lastCommit = new AtomicReference<>();
@@ -261,6 +262,15 @@ final class ReplicatingStateWriter implements StateWriter {
   /** The stored record may still refer to it. */
   private boolean isPageOfPredecessor(String page) {
     return BacklogPage.SLOTS.contains(page) && request.activation().isUncommittedSuccessor();
+  }
+
+  void onDeleted() {
+    deleted = true;
+  }
+
+  @Override
+  public boolean isDeleted() {
+    return deleted;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
@@ -258,6 +260,7 @@ final class SegmentStates {
   /** Tracks a {@link DeletionMark} like any other state, and runs the write that carries it. */
   void mark(String child, ChildEntry mark, Runnable write) {
     lookedUp.remove(child);
+    requireNonNull(running.get(child)).onDeleted();
     var unused = pendingWrites.write(child, mark, write);
   }
 

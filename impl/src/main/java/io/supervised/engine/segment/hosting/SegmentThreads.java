@@ -4,6 +4,8 @@ import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.thread.SerialExecutor;
 import io.supervised.engine.segment.SegmentLog;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +16,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -24,6 +25,9 @@ import java.util.function.Supplier;
  */
 public final class SegmentThreads implements AutoCloseable {
 
+  private static final long SHARED_TIMER_MILLIS = 100;
+
+  private final List<Runnable> sharingTimer = new ArrayList<>();
   private final ThreadPoolExecutor deciding;
   private final SerialExecutor decisions;
   private final ThreadPoolExecutor reading;
@@ -86,13 +90,16 @@ public final class SegmentThreads implements AutoCloseable {
     timer.after(millis, () -> execute(task));
   }
 
-  /** As {@link #after}, but wakes that thread only if the task is still needed. The condition must be thread-safe. */
-  void afterIf(long millis, BooleanSupplier needed, Runnable task) {
-    timer.after(millis, () -> {
-      if (needed.getAsBoolean()) {
-        execute(task);
-      }
-    });
+  /** Runs a task on the thread of the segments after one second, or up to a tenth more, so that many share a timer. For that thread. */
+  void afterAboutASecond(Runnable task) {
+    assert isCurrent();
+    if (sharingTimer.add(task) && sharingTimer.size() == 1) {
+      after(SHARED_TIMER_MILLIS, () -> {
+        List<Runnable> due = List.copyOf(sharingTimer);
+        sharingTimer.clear();
+        after(TimeUnit.SECONDS.toMillis(1), () -> due.forEach(this::execute));
+      });
+    }
   }
 
   /** Runs a read and passes on either its result or its failure: always one of the two. */
