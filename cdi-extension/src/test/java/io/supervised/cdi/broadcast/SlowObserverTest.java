@@ -129,7 +129,9 @@ class SlowObserverTest {
     row.released.complete(true);
 
     await().atMost(Duration.ofMinutes(1)).until(() -> row.writes.contains("shipped"));
-    assertThat(row.writes).containsExactly("placed", "placed", "shipped");
+    // The next activation repeats the event only if it was not waiting for the observer yet.
+    assertThat(row.writes)
+        .isIn(List.of("placed", "shipped"), List.of("placed", "placed", "shipped"));
   }
 
   /** Such an event is not held back, and takes as long as one that would overtake. */

@@ -2,12 +2,15 @@ package io.supervised.engine.child.delivery;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.ledger.MessageId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -19,8 +22,9 @@ public final class ObserverTurns {
 
   private static final Backoff RECHECK = new Backoff(20, 1_000);
 
-  /** The last turn of each name, until it has ended. */
-  private final Map<String, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
+  /** The last turn of each name, until it has ended. Completes with the event that it has delivered. */
+  private final Map<String, CompletableFuture<Optional<MessageId>>> last =
+      new ConcurrentHashMap<>();
 
   private volatile Function<String, CompletionStage<Boolean>> otherNodes =
       child -> CompletableFuture.completedStage(false);
@@ -68,31 +72,40 @@ public final class ObserverTurns {
     });
   }
 
-  /** Completes {@code outcome} with that of a notification, which begins when the earlier ones for its child's name have ended. */
+  /**
+   * Completes {@code outcome} with that of a notification, which begins when the earlier ones for its child's name have ended. It is omitted if the
+   * one just before it has delivered the same event, or an entity that restarts faster than its observer runs would repeat that event for ever.
+   */
   void take(
-      String child, Runnable notification, Executor threads, CompletableFuture<Void> outcome) {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
+      String child,
+      MessageId event,
+      Runnable notification,
+      Executor threads,
+      CompletableFuture<Void> outcome) {
+    CompletableFuture<Optional<MessageId>> ended = new CompletableFuture<>();
 
-    Runnable turn = () -> {
+    Consumer<Optional<MessageId>> turn = delivered -> {
       Throwable failure = null;
       try {
-        notification.run();
+        if (!delivered.equals(Optional.of(event))) {
+          notification.run();
+        }
       } catch (RuntimeException | Error failed) {
         failure = failed;
       }
       last.remove(child, ended);
-      ended.complete(null);
+      ended.complete(failure == null ? Optional.of(event) : Optional.empty());
       if (failure == null) {
         outcome.complete(null);
       } else {
         outcome.completeExceptionally(failure);
       }
     };
-    CompletableFuture<Void> previous = last.put(child, ended);
+    CompletableFuture<Optional<MessageId>> previous = last.put(child, ended);
     if (previous == null) {
-      threads.execute(turn);
+      threads.execute(() -> turn.accept(Optional.empty()));
     } else {
-      var unused = previous.thenRunAsync(turn, threads);
+      var unused = previous.thenAcceptAsync(turn, threads);
     }
   }
 }

@@ -145,7 +145,8 @@ final class OutboxRelay {
     String name = child.plan().name();
     ObserverTurns turns = node.observerTurns();
     CompletableFuture<Void> outcome = new CompletableFuture<>();
-    Runnable turn = () -> turns.take(name, notification, threads.callbacks(), outcome);
+    Runnable turn =
+        () -> turns.take(name, message.id(), notification, threads.callbacks(), outcome);
     if (mayOverlap) {
       turns.afterOtherNodes(name, wanted, threads, () -> {
         mayOverlap = !wanted.getAsBoolean();
