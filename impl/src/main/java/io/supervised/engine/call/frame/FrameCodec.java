@@ -34,7 +34,7 @@ import java.util.List;
 public final class FrameCodec {
 
   private static final int VERSION = 2;
-  private static final int HEADER_BYTES = 64;
+  private static final int HEADER_BYTES = 66;
 
   private static final int REQUEST = 1;
   private static final int RETURNED = 2;
@@ -68,11 +68,12 @@ public final class FrameCodec {
     return out.toByteArray();
   }
 
+  /** The bytes after the call id. They are exact for most requests and results, which saves a copy. */
   private static int sizeOf(CallFrame frame) {
     if (frame instanceof Request request) {
-      return 32 + request.child().length() + request.arguments().length();
+      return 36 + request.child().length() + request.arguments().length();
     }
-    return frame instanceof Returned returned ? 16 + returned.result().length() : 32;
+    return frame instanceof Returned returned ? 4 + returned.result().length() : 32;
   }
 
   private static void write(WireOutput out, CallFrame frame) {

@@ -9,7 +9,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a shape as {@code [kind, type, [field...], [relative...]]}, where a name is a text or {@code [text, secret, former...]}. An
@@ -25,6 +28,12 @@ final class ShapeCodec {
       NodeKind.MAP,
       NodeKind.WRAPPER,
       NodeKind.SERIALIZED);
+
+  private static final int MAX_REMEMBERED_BYTES = 4_096;
+
+  /** By hash. All states of a bean, and all values of a type, repeat the same shapes. */
+  private static final AtomicReferenceArray<@Nullable Shape> RECENT =
+      new AtomicReferenceArray<>(256);
 
   private ShapeCodec() {}
 
@@ -72,6 +81,16 @@ final class ShapeCodec {
   }
 
   static Shape read(byte[] bytes) throws IOException {
+    int slot = Math.floorMod(Arrays.hashCode(bytes), RECENT.length());
+    Shape shape = RECENT.get(slot);
+    if (shape == null || !Arrays.equals(shape.encoded(), bytes)) {
+      shape = parse(bytes);
+      RECENT.set(slot, bytes.length > MAX_REMEMBERED_BYTES ? null : shape);
+    }
+    return shape;
+  }
+
+  private static Shape parse(byte[] bytes) throws IOException {
     try (CBORParser in = Cbor.FACTORY.createParser(bytes)) {
       Cbor.expect(in, JsonToken.START_ARRAY);
       NodeKind kind = KINDS.get(in.nextIntValue(-1));
