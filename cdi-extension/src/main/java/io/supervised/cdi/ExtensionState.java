@@ -9,6 +9,7 @@ import io.supervised.cdi.inject.StubbingTarget;
 import io.supervised.cdi.inject.SupervisedPoints;
 import io.supervised.cdi.inject.SupervisorPoints;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.GridPreloader;
 import io.supervised.cdi.telemetry.HealthProbes;
 import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ClusterSupervisor;
@@ -56,6 +57,7 @@ final class ExtensionState {
   private @Nullable AbandonedTransactions transactions;
 
   void begin(BeanManager manager, @Nullable ClassLoader application) {
+    GridPreloader.begin();
     container = manager;
     transactions = new AbandonedTransactions(manager);
     loader = application == null ? ExtensionState.class.getClassLoader() : application;
