@@ -92,6 +92,7 @@ final class NodeMain {
       case "processor" ->
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+      case "classes" -> ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
       case "waits" -> ProcessCounts.waits();
       case "writes" -> ProcessCounts.writes();
       case "allocated" -> ProcessCounts.allocatedBytes();

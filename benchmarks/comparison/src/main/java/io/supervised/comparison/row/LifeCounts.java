@@ -37,7 +37,10 @@ public final class LifeCounts implements Row {
         Cluster.withoutWarmUp(product, 3, new Workload(Workload.Work.LIFE, true, ""))) {
       BitSet started = new BitSet();
       started.set(FIRST_STARTED, FIRST_STARTED + REPETITIONS);
-      cluster.first().ask("each-life " + REPETITIONS); // loads the classes
+      long classes = cluster.first().number("classes");
+      cluster.first().ask("each-life " + REPETITIONS);
+      figures.add("the first lives, classes that the caller's node loads", (double)
+          (cluster.first().number("classes") - classes));
       count(cluster, "each-life " + REPETITIONS, "a life", figures);
       count(cluster, "each " + Cluster.text(started), "a start", figures);
     }

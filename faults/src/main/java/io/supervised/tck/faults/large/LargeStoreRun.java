@@ -148,6 +148,7 @@ public final class LargeStoreRun {
         results.add(
             new Result(start(cluster, NODES), start(cluster, 1), size == 0 ? 0 : verify(size)));
         System.out.println(size + " children: " + results.get(results.size() - 1));
+        awaitPassivated(size); // or the next restart would also restore the active children
         AppCluster.stop(nodes);
         nodes.clear();
       }
@@ -216,11 +217,15 @@ public final class LargeStoreRun {
     return seconds;
   }
 
+  private void awaitPassivated(int size) throws InterruptedException {
+    String expected = String.valueOf(size + 1); // and the parcel that a start calls
+    AppCluster.await("a count of " + expected, () -> nodes.get(0).ask("count").equals(expected));
+  }
+
   /** Checks the count and sampled labels, and returns the median duration of a wake-up in milliseconds. */
   private double verify(int size) throws InterruptedException {
     AppProcess node = nodes.get(0);
-    String expected = String.valueOf(size + 1); // and the parcel that a start calls
-    AppCluster.await("a count of " + expected, () -> node.ask("count").equals(expected));
+    awaitPassivated(size);
     Map<Integer, Long> micros = new HashMap<>();
     Random random = new Random(size);
     int wrong = 0;
