@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cluster {
 
-  private static final int ATTEMPTS = 2;
+  static final int ATTEMPTS = 2;
 
   /** The grid may need this long to replace a connection, however short the lease is. */
   private static final Duration MIN_LINK_SILENCE = Duration.ofSeconds(1);

@@ -2,8 +2,10 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,14 +17,10 @@ import java.util.stream.Collectors;
 /** The JGroups stack of a node. */
 public final class JGroupsStack {
 
-  private static final String JOIN_TIMEOUT_ALONE = "10ms";
-  private static final String JOIN_TIMEOUT_WITH_PEERS = "3s";
-
   private JGroupsStack() {}
 
   /**
-   * The stack as XML. A join waits for a coordinator's reply only if another node is listening: the first node need not wait, and a busy
-   * peer gets the time it needs. If discovery may know only some of the nodes, these return all members, because the known ones may not
+   * The stack as XML. If discovery may know only some of the nodes, these return all members, because the known ones may not
    * include the coordinator.
    */
   public static String xml(Discovery discovery, NodePorts self, List<NodePorts> endpoints) {
@@ -37,15 +35,15 @@ public final class JGroupsStack {
     String hosts = endpoints.stream()
         .map(endpoint -> endpoint.host() + "[" + endpoint.port() + "]")
         .collect(Collectors.joining(","));
+    // on one machine, GatedChannel looks for them when it is its turn
+    boolean hasPeers = discovery instanceof LocalDiscovery || discovery.hasOtherListener(self);
     return template()
         .replace("@bind@", self.host())
         .replace("@port@", Integer.toString(self.port()))
         .replace("@hosts@", hosts)
         .replace("@partial@", Boolean.toString(partial))
         .replace("@offset@", Integer.toString(NodePorts.DETECTOR_OFFSET))
-        .replace(
-            "@join@",
-            discovery.hasOtherListener(self) ? JOIN_TIMEOUT_WITH_PEERS : JOIN_TIMEOUT_ALONE);
+        .replace("@join@", Long.toString(GroupChannel.joinTimeoutMillis(hasPeers)));
   }
 
   private static String template() {

@@ -7,6 +7,7 @@ import io.supervised.engine.cluster.patch.DepartedListeners;
 import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.PendingRequestRetrier;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.replica.RejoinRule.Verdict;
 import java.time.Duration;
@@ -33,7 +34,10 @@ final class OwnGrid implements Grid {
       NodeSocketFactory sockets)
       throws Exception {
     this.options = options;
-    this.channel = new GroupChannel(stack, name, sockets);
+    Duration halfAnAttempt = options.startTimeout().dividedBy(2L * Cluster.ATTEMPTS);
+    this.channel = options.discovery() instanceof LocalDiscovery local
+        ? new GroupChannel(stack, name, sockets, local, halfAnAttempt)
+        : new GroupChannel(stack, name, sockets);
     this.caches = new OwnCacheManager(options, name, channel.raw(), loader, () -> verdicts.get());
     channel.setMergePolicy(
         new MergeCoordinatorPolicy(channel::self, caches::holders, () -> verdicts.get()));

@@ -61,8 +61,11 @@ record Connections(
     // before the ports are bound: nodes that start together must find each other at once
     Cluster cluster = new Cluster(options, plan.loader(), plan.applicationLoaders());
     try {
-      return discovery.selectEndpoint(
-          options.startTimeout(), ports -> openAt(ports, plan, cluster, databases, loop, clock));
+      return discovery
+          .selectEndpoint(
+              options.startTimeout(),
+              ports -> listenAt(ports, plan, cluster, databases, loop, clock))
+          .get();
     } catch (StartupException explained) {
       throw explained;
     } catch (Exception failed) {
@@ -70,7 +73,8 @@ record Connections(
     }
   }
 
-  private static Connections openAt(
+  /** Claims the ports with the life socket, and returns the remaining steps, for which other nodes need not wait. */
+  private static Supplier<Connections> listenAt(
       NodePorts ports,
       NodePlan plan,
       Cluster cluster,
@@ -110,22 +114,24 @@ record Connections(
             ? Optional.of(
                 new NodeRegistration(database, loop::post, peers.threadPrefix() + "registration"))
             : Optional.empty();
-    try {
-      registration.ifPresent(own -> own.open(id, options.startTimeout()));
-      cluster.connect(ports, peerPorts(options.discovery(), network), name, sockets);
-    } catch (RuntimeException failed) {
-      registration.ifPresent(NodeRegistration::close);
-      network.close();
-      throw failed;
-    }
-    Member self = new Member(
-        id,
-        name,
-        ports.lifeAddress(),
-        cluster.gridAddress(),
-        ProtocolSetup.settings(configuration, cluster.registry()),
-        ProtocolSetup.labels(plan));
-    return new Connections(ports, network, cluster, self, departures, registration, proof);
+    return () -> {
+      try {
+        registration.ifPresent(own -> own.open(id, options.startTimeout()));
+        cluster.connect(ports, peerPorts(options.discovery(), network), name, sockets);
+      } catch (RuntimeException failed) {
+        registration.ifPresent(NodeRegistration::close);
+        network.close();
+        throw failed;
+      }
+      Member self = new Member(
+          id,
+          name,
+          ports.lifeAddress(),
+          cluster.gridAddress(),
+          ProtocolSetup.settings(configuration, cluster.registry()),
+          ProtocolSetup.labels(plan));
+      return new Connections(ports, network, cluster, self, departures, registration, proof);
+    };
   }
 
   /** Looks for peers first: data grids that know different subsets of the nodes would form separate clusters, and take long to merge. */

@@ -1,14 +1,13 @@
 <!-- TCP between listed addresses, no multicast. The data grid alone uses it: who may run what is agreed elsewhere.
      What system properties could set (jgroups.bind_addr and the like) is written out, or they would. -->
 <config xmlns="urn:org:jgroups">
-  <!-- Each connection has a queue and a thread that writes all waiting messages at once, so a bundler would only add a thread switch.
-       A full queue drops messages until their retransmission; flow control limits its bytes. -->
+  <!-- The sockets never block a writer, and frames arrive in batches, so a bundler or a send queue would only add a thread switch. -->
   <TCP bind_addr="@bind@" bind_port="@port@" port_range="0" external_addr="@bind@" external_port="0"
        client_bind_addr="@bind@" defer_client_bind_addr="true" diag.enabled="false" log_discard_msgs="false" thread_naming_pattern="pl"
-       sock_conn_timeout="500ms" non_blocking_sends="true" max_send_queue="4096" tcp_nodelay="true" send_buf_size="640k"
+       sock_conn_timeout="500ms" non_blocking_sends="false" tcp_nodelay="true" send_buf_size="640k"
        buffered_input_stream_size="65536" buffered_output_stream_size="65536"
        message_processing_policy="io.supervised.engine.cluster.patch.DirectDelivery"
-       bundler_type="io.supervised.engine.cluster.patch.SizedBundler" use_vthreads="false"
+       bundler_type="io.supervised.engine.cluster.patch.ReusingBundler" use_vthreads="false"
        thread_pool.min_threads="0" thread_pool.max_threads="200" thread_pool.keep_alive_time="30s"/>
   <TCPPING initial_hosts="@hosts@" port_range="0" num_discovery_runs="6" return_entire_cache="@partial@"/>
   <MERGE3 min_interval="500ms" max_interval="1500ms"/>

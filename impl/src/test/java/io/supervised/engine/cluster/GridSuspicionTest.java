@@ -166,7 +166,12 @@ class GridSuspicionTest {
 
     @Override
     public Socket client() {
-      Socket socket = sockets.client();
+      return sockets.client();
+    }
+
+    @Override
+    public Socket gridClient() throws IOException {
+      Socket socket = sockets.gridClient();
       clientSockets.add(socket);
       return socket;
     }
@@ -177,8 +182,8 @@ class GridSuspicionTest {
     }
 
     @Override
-    public ServerSocket authenticatingServer() throws IOException {
-      return sockets.authenticatingServer();
+    public ServerSocket gridServer() throws IOException {
+      return sockets.gridServer();
     }
 
     @Override

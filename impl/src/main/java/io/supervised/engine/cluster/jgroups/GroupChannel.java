@@ -7,6 +7,7 @@ import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.GridTransport;
 import io.supervised.engine.cluster.patch.SplitDetector;
 import io.supervised.engine.cluster.patch.SuspectVerifier;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.protocols.BasicTCP;
 import org.jgroups.protocols.FD_SOCK2;
-import org.jgroups.protocols.TP;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.MembershipChangePolicy;
 import org.jgroups.stack.Protocol;
@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class GroupChannel {
 
   private static final String FORK = "supervised";
+  private static final long JOIN_MILLIS_ALONE = 10;
+  private static final long JOIN_MILLIS_WITH_PEERS = 3_000;
 
   private final JChannel channel;
   private final String fork;
@@ -43,14 +45,26 @@ public final class GroupChannel {
 
   /** Creates the node's own channel. */
   public GroupChannel(String stack, String name, NodeSocketFactory sockets) throws Exception {
-    this(new JChannel(protocols(stack, sockets)), FORK);
-    this.channel.setName(name);
-    TP transport = channel.getProtocolStack().getTransport();
+    this(new JChannel(protocols(stack, sockets)), name, sockets);
+  }
 
-    if (sockets.isSecure() && transport instanceof BasicTCP connections) {
-      connections.setSocketFactory(new GridSocketFactory(sockets));
-      connections.enableSuspectEvents(true);
-    }
+  /** Creates the own channel of a node that waits at most {@code gateTimeout} for the other nodes of its machine to join. */
+  public GroupChannel(
+      String stack,
+      String name,
+      NodeSocketFactory sockets,
+      LocalDiscovery discovery,
+      Duration gateTimeout)
+      throws Exception {
+    this(new GatedChannel(protocols(stack, sockets), discovery, gateTimeout), name, sockets);
+  }
+
+  private GroupChannel(JChannel own, String name, NodeSocketFactory sockets) {
+    this(own, FORK);
+    this.channel.setName(name);
+    BasicTCP transport = (BasicTCP) channel.getProtocolStack().getTransport();
+    transport.setSocketFactory(new GridSocketFactory(sockets));
+    transport.enableSuspectEvents(sockets.isSecure());
   }
 
   /**
@@ -66,6 +80,11 @@ public final class GroupChannel {
   public GroupChannel(JChannel channel, String fork) {
     this.channel = channel;
     this.fork = fork;
+  }
+
+  /** A join waits for a coordinator's reply only if another node is listening: the first node need not wait, and a busy peer gets the time it needs. */
+  public static long joinTimeoutMillis(boolean hasPeers) {
+    return hasPeers ? JOIN_MILLIS_WITH_PEERS : JOIN_MILLIS_ALONE;
   }
 
   public JChannel raw() {
@@ -179,13 +198,13 @@ public final class GroupChannel {
     }
 
     @Override
-    public Socket createSocket(String service) {
-      return sockets.client();
+    public Socket createSocket(String service) throws IOException {
+      return sockets.gridClient();
     }
 
     @Override
     public ServerSocket createServerSocket(String service) throws IOException {
-      return sockets.authenticatingServer();
+      return sockets.gridServer();
     }
   }
 }

@@ -14,6 +14,7 @@ import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UFC;
+import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
@@ -40,6 +41,8 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
           SocketFailureDetector.class,
           VERIFY_SUSPECT2.class,
           SuspectVerifier.class,
+          UNICAST3.class,
+          SingleDelivery.class,
           UFC.class,
           UnicastCredits.class,
           GMS.class,

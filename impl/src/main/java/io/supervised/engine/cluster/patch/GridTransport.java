@@ -157,8 +157,7 @@ public final class GridTransport extends TCP {
   }
 
   /**
-   * Suppresses the marker that JGroups writes before it closes a connection. That write blocks behind a sender that a network partition has stalled,
-   * and can fall into the middle of its frame.
+   * Suppresses the marker that JGroups writes before it closes a connection. That write takes no lock, and so can fall into the middle of a frame.
    */
   @Override
   public void connectionEstablished(Connection opened) {

@@ -15,7 +15,7 @@ import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues messages for nodes that are not connected yet, so that the one sender thread never waits for a
+ * Queues messages for nodes that are not connected yet, so that a sender never waits for a
  * connection attempt. A full queue drops messages, which JGroups retransmits. A local port that has long refused connections is tried only
  * rarely: MERGE3 would try it every second, although a node that starts there connects by itself. Thread-safe.
  *

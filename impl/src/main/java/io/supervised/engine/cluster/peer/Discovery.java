@@ -17,7 +17,7 @@ public sealed interface Discovery
     V at(NodePorts endpoint) throws Exception;
   }
 
-  /** Selects this node's address, and runs the action before other nodes select theirs. */
+  /** Selects this node's address, and runs the action, which must bind one of its ports, before other nodes select theirs. */
   <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception;
 
   /** Whether a process listens at any other address. */

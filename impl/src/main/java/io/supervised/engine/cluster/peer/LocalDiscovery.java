@@ -2,10 +2,11 @@ package io.supervised.engine.cluster.peer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 /**
- * Discovers nodes on one machine. Each takes the first free port of a range on 127.0.0.1, and they start one at a time.
+ * Discovers nodes on one machine. Each takes the first free port of a range on 127.0.0.1, and they join one at a time.
  *
  * @param port the first of the range
  * @param range the number of ports, and therefore the maximum number of nodes
@@ -23,12 +24,12 @@ public record LocalDiscovery(int port, int range) implements Discovery {
 
   @Override
   public <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception {
-    return StartGate.runExclusively(gatePort(), timeout, () -> action.at(firstFree()));
+    return runExclusively(timeout, () -> action.at(firstFree()));
   }
 
-  /** The port that a starting node holds while it looks for the others. */
-  private int gatePort() {
-    return port + range;
+  /** Runs an action that binds or probes ports of the range while no other node does, or else after the timeout. The port above the range is the lock. */
+  public <V> V runExclusively(Duration timeout, Callable<V> action) throws Exception {
+    return StartGate.runExclusively(port + range, timeout, action);
   }
 
   private NodePorts firstFree() {

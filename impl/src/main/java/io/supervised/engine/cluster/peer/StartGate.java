@@ -4,6 +4,7 @@ import io.supervised.engine.base.retry.Backoff;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -19,15 +20,10 @@ final class StartGate {
 
   private StartGate() {}
 
-  /** The action that runs while the gate is held. */
-  interface GatedAction<V> {
-    V run() throws Exception;
-  }
-
-  static <V> V runExclusively(int port, Duration timeout, GatedAction<V> action) throws Exception {
+  static <V> V runExclusively(int port, Duration timeout, Callable<V> action) throws Exception {
     ServerSocket held = enter(port, timeout);
     try {
-      return action.run();
+      return action.call();
     } finally {
       held.close();
     }

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.tls;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.concurrent.BlockingQueue;
@@ -20,7 +21,7 @@ import javax.net.ssl.SSLContext;
  * Returns a connection only after its peer has authenticated, so that a client that connects and sends nothing does not block the
  * single accepting thread.
  */
-final class AuthenticatingServerSocket extends TlsServerSocket {
+final class AuthenticatingServerSocket extends ServerSocket {
 
   /** The limit on concurrent handshakes. Further connections are closed, and their nodes reconnect. */
   private static final int MAX_CONCURRENT_HANDSHAKES = 500;
@@ -29,13 +30,14 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
 
   private final BlockingQueue<Socket> authenticated = new LinkedBlockingQueue<>();
   private final Socket closedMarker = new Socket();
+  private final Supplier<SSLContext> contexts;
   private final ExecutorService handshakes;
   private final Thread acceptor;
   private boolean open;
 
-  AuthenticatingServerSocket(Supplier<SSLContext> contexts, String threadPrefix)
-      throws IOException {
-    super(contexts);
+  AuthenticatingServerSocket(Supplier<SSLContext> contexts, String threadPrefix) {
+    super(QueueingSocketImpl.listener());
+    this.contexts = contexts;
     this.handshakes = new ThreadPoolExecutor(
         0,
         MAX_CONCURRENT_HANDSHAKES,
@@ -71,7 +73,9 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
   private void acceptAll() {
     while (!isClosed()) {
       try {
-        submitHandshake(super.accept());
+        Socket accepted = new TlsSocket(QueueingSocketImpl.connection(), contexts.get(), false);
+        implAccept(accepted);
+        submitHandshake(accepted);
       } catch (IOException | RuntimeException | Error failed) {
         TlsLog.LOG.debug("not accepted", failed);
         LockSupport.parkNanos(Backoff.FAILURE.nanos());

@@ -21,8 +21,20 @@ public interface NodeSocketFactory {
     }
 
     @Override
-    public ServerSocket authenticatingServer() throws IOException {
-      return server();
+    public Socket gridClient() throws IOException {
+      return new Socket(QueueingSocketImpl.connection()) {};
+    }
+
+    @Override
+    public ServerSocket gridServer() {
+      return new ServerSocket(QueueingSocketImpl.listener()) {
+        @Override
+        public Socket accept() throws IOException {
+          Socket accepted = gridClient();
+          implAccept(accepted);
+          return accepted;
+        }
+      };
     }
 
     @Override
@@ -42,11 +54,11 @@ public interface NodeSocketFactory {
   /** Creates an unbound server socket. The peer of a connection must authenticate when this end first reads or writes. */
   ServerSocket server() throws IOException;
 
-  /**
-   * Creates an unbound server socket that returns only authenticated connections, for callers that cannot wait for each
-   * handshake.
-   */
-  ServerSocket authenticatingServer() throws IOException;
+  /** Creates an unconnected socket whose writes never block. A thread must keep reading it, because that also sends the queued bytes. */
+  Socket gridClient() throws IOException;
+
+  /** Creates an unbound server socket for connections like {@link #gridClient}. It returns only authenticated ones, so its caller waits for no handshake. */
+  ServerSocket gridServer() throws IOException;
 
   /** The first name in the peer's certificate, once the peer has authenticated. */
   Optional<String> peerName(Socket socket);

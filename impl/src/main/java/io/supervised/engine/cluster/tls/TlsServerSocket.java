@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 /**
  * Accepts connections without waiting for a handshake. The peer must authenticate when the connection is first read or written.
  */
-class TlsServerSocket extends ServerSocket {
+final class TlsServerSocket extends ServerSocket {
 
   private final Supplier<SSLContext> contexts;
 

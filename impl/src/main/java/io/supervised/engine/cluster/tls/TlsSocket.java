@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketImpl;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -44,6 +45,12 @@ final class TlsSocket extends Socket {
    * @param clientMode whether this end initiates the connection
    */
   TlsSocket(SSLContext context, boolean clientMode) {
+    this.context = context;
+    this.clientMode = clientMode;
+  }
+
+  TlsSocket(SocketImpl transport, SSLContext context, boolean clientMode) throws IOException {
+    super(transport);
     this.context = context;
     this.clientMode = clientMode;
   }

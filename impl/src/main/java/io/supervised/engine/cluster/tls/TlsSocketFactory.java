@@ -43,7 +43,12 @@ public final class TlsSocketFactory implements NodeSocketFactory {
   }
 
   @Override
-  public ServerSocket authenticatingServer() throws IOException {
+  public Socket gridClient() throws IOException {
+    return new TlsSocket(QueueingSocketImpl.connection(), context.current(), true);
+  }
+
+  @Override
+  public ServerSocket gridServer() throws IOException {
     return new AuthenticatingServerSocket(context::current, "supervised-" + node + "-proof-");
   }
 

@@ -62,7 +62,7 @@ class GridTransportTest {
     await().atMost(SOON).until(() -> transport.getOpenConnections() == 0);
   }
 
-  /** A close that wrote a marker would wait for the sender, which the full socket blocks. */
+  /** Neither the send nor the close may wait for the full socket. */
   @Test
   void a_connection_whose_peer_has_stopped_reading_is_closed() throws Exception {
     GridTransport transport = (GridTransport) channel.raw().getProtocolStack().getTransport();

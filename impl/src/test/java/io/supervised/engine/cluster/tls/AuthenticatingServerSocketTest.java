@@ -36,7 +36,7 @@ class AuthenticatingServerSocketTest {
 
   @Test
   void a_node_is_accepted_before_clients_that_send_nothing() throws Exception {
-    assertThat(isNodeFirst(sockets.authenticatingServer())).isTrue();
+    assertThat(isNodeFirst(sockets.gridServer())).isTrue();
   }
 
   @Test
