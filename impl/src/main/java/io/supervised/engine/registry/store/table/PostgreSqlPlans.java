@@ -41,6 +41,14 @@ public final class PostgreSqlPlans {
     run(connection, BY_INDEXES + sql, values, action);
   }
 
+  /** Makes indexes supply the rows and their order until the transaction ends, for queries whose results are streamed. */
+  static void preferIndexes(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SELECT set_config(name, 'off', true) FROM pg_settings"
+          + " WHERE name IN ('enable_seqscan', 'enable_sort', 'jit')");
+    }
+  }
+
   /** Undoes the settings of {@link #queryByIndexes} for the next statement of a transaction. */
   public static void reset(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {

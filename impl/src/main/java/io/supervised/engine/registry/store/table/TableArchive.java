@@ -109,8 +109,14 @@ final class TableArchive implements EntryArchive {
         states.add(table.id(RegistryKey.stateOf(key)));
       }
     });
+    String placed = " AND status = " + PASSIVATED + " AND round_no IS NULL";
+    if (Dialect.of(connection) == Dialect.POSTGRESQL) {
+      // states have no round either, so the planner expects a quarter of all rows to match
+      PostgreSqlPlans.preferIndexes(connection);
+      placed += " ORDER BY round_no";
+    }
     table.read(connection, " AND status = " + RESIDENT, entries);
-    table.read(connection, " AND status = " + PASSIVATED + " AND round_no IS NULL", entries);
+    table.read(connection, placed, entries);
     for (int from = 0; from < states.size(); from += STATES_PER_QUERY) {
       List<String> ids = states.subList(from, Math.min(states.size(), from + STATES_PER_QUERY));
       table.decode(table.contents(connection, ids)).forEach(action);

@@ -23,6 +23,7 @@ import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.TableCopy;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;
@@ -110,6 +111,33 @@ class TableArchiveTest {
       frozenNodeRevivesNothing(server.pool());
       stores.forEach(Store::close);
       maintenanceStopsNoWrite(server.source());
+    }
+  }
+
+  @Test
+  @Tag("processes")
+  void a_restart_makes_postgresql_read_no_archived_rows() throws Exception {
+    Map<String, byte[]> rows = new HashMap<>(Map.of(PLACED, passivated(1, NEVER)));
+    for (int number = 0; number < CHILDREN; number++) {
+      rows.put("cart-" + number, passivated(1, NEVER));
+      rows.put(RegistryKey.stateOf("cart-" + number), STATE);
+    }
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
+        Connection connection = server.source().getConnection();
+        Statement statement = connection.createStatement()) {
+      new ReleasedTable(server.pool()).write(rows);
+      indexed(server.pool()).close();
+      statement.execute("VACUUM FULL ANALYZE supervised_entry");
+      connection.setAutoCommit(false);
+      String rowsRead = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables"
+          + " WHERE relname = 'supervised_entry'";
+      long before = EntryTable.number(connection, rowsRead);
+      Map<String, byte[]> resident = new HashMap<>();
+
+      TableArchive.readResident(new EntryTable(new Origin("shop", 64)), connection, resident::put);
+
+      assertThat(resident).containsOnlyKeys(PLACED);
+      assertThat(EntryTable.number(connection, rowsRead) - before).isEqualTo(1);
     }
   }
 
