@@ -13,6 +13,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.OverloadedException;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
+import io.supervised.StateUnavailableException;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import jakarta.annotation.PostConstruct;
@@ -20,9 +21,11 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
@@ -45,6 +48,7 @@ class WatchTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration HOUR = Duration.ofHours(1);
   private static final AtomicInteger ACTIVATIONS = new AtomicInteger();
+  private static final Queue<RuntimeException> START_FAILURES = new ConcurrentLinkedQueue<>();
 
   @SupervisedEntity(expireAfter = "1d")
   static class Counter {
@@ -54,6 +58,10 @@ class WatchTest {
     @PostConstruct
     void activated() {
       ACTIVATIONS.incrementAndGet();
+      RuntimeException failure = START_FAILURES.poll();
+      if (failure != null) {
+        throw failure;
+      }
     }
 
     int add(int amount) {
@@ -226,6 +234,20 @@ class WatchTest {
 
   private static <R> R outcome(CompletionStage<R> stage) throws Exception {
     return stage.toCompletableFuture().get(1, MINUTES);
+  }
+
+  @Test
+  void a_failed_start_ends_a_watch_unless_an_outage_has_caused_it(TestCluster cluster)
+      throws Exception {
+    Entities<Counter> counters = counters(cluster.node(0));
+
+    START_FAILURES.add(new StateUnavailableException("SUPV02402: no current replica"));
+    Signals delayed = Signals.of(counters.child("delayed").watch(Counter::count), 1);
+    assertThat(delayed.next()).isEqualTo(0);
+    delayed.subscription.cancel();
+
+    START_FAILURES.add(new StateUnavailableException("the row is lost"));
+    Signals.of(counters.child("broken").watch(Counter::count), 1).endsWith("SUPV01750");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.supervised.engine.call.watch;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.ActivationFailedException;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.watch.StateVersion;
 import io.supervised.engine.child.watch.VersionedValue;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class SharedReads {
+
+  /** The messages for a segment that has no current replica, and for a database that does not answer. Unlike a lost row, both can pass. */
+  private static final Pattern OUTAGE = Pattern.compile("SUPV02402|SUPV0357");
 
   /** Watches that differ, for example in their user, must leave room for the ordinary calls to their child. */
   static final int MAX_IN_FLIGHT_PER_CHILD = 16;
@@ -97,12 +102,18 @@ final class SharedReads {
     node.execute(() -> readNext(method.child()));
     if (failure == null) {
       distribute(method, equal, requireNonNull(reply));
-    } else if (DeliveryRules.isTransient(failure)) {
+    } else if (DeliveryRules.isTransient(failure) || startLacksState(failure)) {
       equal.forEach(watch -> watch.onTransientFailure(failure));
       node.scheduler.after(Watches.INTERVAL.toMillis(), () -> add(equal));
     } else {
       equal.forEach(watch -> watch.onFinalFailure(failure));
     }
+  }
+
+  /** The cause of a failed start reaches the caller only as text. */
+  private static boolean startLacksState(Throwable failure) {
+    return failure instanceof ActivationFailedException
+        && OUTAGE.matcher(String.valueOf(failure.getMessage())).find();
   }
 
   /** Each watch gets a task of its own, because an observer may block. */
