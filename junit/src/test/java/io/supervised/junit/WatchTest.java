@@ -16,6 +16,8 @@ import io.supervised.Receive;
 import io.supervised.StateUnavailableException;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.registry.log.RegistryLog;
+import io.supervised.engine.segment.SegmentLog;
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -241,7 +243,8 @@ class WatchTest {
       throws Exception {
     Entities<Counter> counters = counters(cluster.node(0));
 
-    START_FAILURES.add(new StateUnavailableException("SUPV02402: no current replica"));
+    START_FAILURES.add(RegistryLog.REPLICA_LOG.unavailable(1));
+    START_FAILURES.add(SegmentLog.LOG.archiveUnavailable(1));
     Signals delayed = Signals.of(counters.child("delayed").watch(Counter::count), 1);
     assertThat(delayed.next()).isEqualTo(0);
     delayed.subscription.cancel();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedReads {
 
   /** The messages for a segment that has no current replica, and for a database that does not answer. Unlike a lost row, both can pass. */
-  private static final Pattern OUTAGE = Pattern.compile("SUPV02402|SUPV0357");
+  private static final Pattern OUTAGE = Pattern.compile("SUPV02402|SUPV00357");
 
   /** Watches that differ, for example in their user, must leave room for the ordinary calls to their child. */
   static final int MAX_IN_FLIGHT_PER_CHILD = 16;
