@@ -19,7 +19,6 @@ import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.operator.RecordedWrites.Status;
 import io.supervised.engine.operator.RecordedWrites.Step;
 import io.supervised.engine.registry.ChildRegistry;
@@ -163,11 +162,10 @@ class ConsistentBackupTest {
 
   @Test
   void passivated_children_are_restored_into_a_strict_database_without_the_data_grid() {
-    try (TransferBank bank = new TransferBank("cut-source", ConsistentBackupTest::atLevel4)) {
+    try (TransferBank bank = new TransferBank("cut-source", in(Mode.MEMORY))) {
       ClusterSupervisor source = start(bank, "a").get(0);
       await().atMost(SOON).until(() -> source.countPassivatedChildren() == ACCOUNTS);
-      assertThat(command(source, 0, "backup", backup(), "--json"))
-          .contains("\"consistency\":\"per-child\"");
+      command(source, 0, "backup", backup());
     }
 
     try (TransferBank bank = new TransferBank("cut-target", in(Mode.PARTITIONED_STRICT_DATABASE))) {
@@ -291,17 +289,5 @@ class ConsistentBackupTest {
               partitioned.with(table.with(new FailurePolicy(true, SOON)));
           });
     };
-  }
-
-  private static Configuration atLevel4(Configuration usual) {
-    OwnershipOptions old = usual.ownership();
-    return usual.with(new OwnershipOptions(
-        old.lease(),
-        old.quorum(),
-        old.trustsRefusals(),
-        old.available(),
-        old.tieBreaker(),
-        old.waitForSilent(),
-        4));
   }
 }

@@ -66,9 +66,6 @@ interface BackupLog extends BasicLogger {
           "Node '%s' did not answer or runs the previous version, so the backup has the last replicated states of its HANDOFF and EVERY children")
   String nodeNotSaved(String node);
 
-  @Message(id = 1459, value = "Child '%s' was being terminated, so the backup has it without state")
-  String stateDeleted(String child);
-
   @Message(
       id = 1460,
       value =

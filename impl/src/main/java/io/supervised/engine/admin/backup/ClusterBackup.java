@@ -2,7 +2,6 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
@@ -19,15 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Takes one backup of a running cluster: a {@link ClusterCut}, or one child after the other while a member cannot record its writes. Not
- * thread-safe.
- */
+/** Takes one backup of a running cluster, as a {@link ClusterCut}. Not thread-safe. */
 public final class ClusterBackup {
 
-  private static final int LEVEL_OF_CUTS = 5;
   private static final int ATTEMPTS = 5;
 
   /** The share of the progress that precedes the output of a cut. */
@@ -38,7 +32,7 @@ public final class ClusterBackup {
   private final NodeId incarnation;
   private final BackupHeader header;
   private final Set<String> warnings = new LinkedHashSet<>();
-  private @Nullable RegistryImage image;
+  private final RegistryImage image;
 
   private ClusterBackup(BackupContext node, IntConsumer progress) {
     this.node = node;
@@ -46,6 +40,7 @@ public final class ClusterBackup {
     this.incarnation = node.requireQuorum().self().id();
     this.header =
         new BackupHeader(UUID.randomUUID(), node.cluster(), Instant.now(), node.segments());
+    this.image = new RegistryImage(node.lookup(), RegistryImage.BUFFER_BYTES);
   }
 
   /**
@@ -87,19 +82,14 @@ public final class ClusterBackup {
   /** Returns false if the backup must start over. */
   private boolean cut(boolean mayStartOver) {
     State state = node.requireQuorum();
-    if (state.members().stream().anyMatch(member -> FormatLevels.of(member) < LEVEL_OF_CUTS)) {
-      return true;
-    }
-    RegistryImage copy = new RegistryImage(node.lookup(), RegistryImage.BUFFER_BYTES);
     ClusterCut cut =
-        new ClusterCut(node, state, copy, percent -> progress.accept(percent * CUT_PERCENT / 100));
+        new ClusterCut(node, state, image, percent -> progress.accept(percent * CUT_PERCENT / 100));
     try {
       cut.take();
       warnOfRestore();
-      image = copy;
       return true;
     } catch (RuntimeException failed) {
-      copy.close();
+      image.close();
       if (!mayStartOver || !cut.isDisturbed()) {
         throw failed;
       }
@@ -113,10 +103,10 @@ public final class ClusterBackup {
    * verification. It then ends with the reason, unless the output itself has failed.
    */
   public void writeTo(OutputStream out) throws IOException {
-    try (RegistryImage cut = image) {
+    try (image) {
       BackupWriter writer = new BackupWriter(out, header);
       try {
-        writer.finish(writeChildren(writer, cut));
+        writer.finish(writeChildren(writer));
       } catch (RuntimeException failed) {
         writer.abort(Objects.requireNonNullElseGet(failed.getMessage(), failed::toString));
         throw failed;
@@ -125,17 +115,12 @@ public final class ClusterBackup {
     BackupMarker.record(node.registry(), header.taken());
   }
 
-  private BackupTrailer writeChildren(BackupWriter writer, @Nullable RegistryImage cut)
-      throws IOException {
-    ChildExporter exporter = cut == null
-        ? new ChildExporter(node.lookup(), warnings::add)
-        : new ChildExporter(node.lookup(), cut, warnings::add);
-    int parts = cut == null ? node.segments() : RegistryImage.PARTS;
-    int done = cut == null ? 0 : CUT_PERCENT;
+  private BackupTrailer writeChildren(BackupWriter writer) throws IOException {
+    ChildExporter exporter = new ChildExporter(node.lookup(), image, warnings::add);
     long round = header.taken().toEpochMilli(); // a cluster's rounds count from its start time
-    for (int part = 0; part < parts; part++) {
-      progress.accept(done + (100 - done) * part / parts);
-      for (String name : cut == null ? node.namesIn(part) : cut.load(part)) {
+    for (int part = 0; part < RegistryImage.PARTS; part++) {
+      progress.accept(CUT_PERCENT + (100 - CUT_PERCENT) * part / RegistryImage.PARTS);
+      for (String name : image.load(part)) {
         Optional<SavedChild> child = exporter.export(name);
         if (child.isPresent()) {
           writer.write(child.get());
@@ -146,7 +131,7 @@ public final class ClusterBackup {
     if (!node.requireQuorum().self().id().equals(incarnation)) {
       throw BackupLog.LOG.noQuorum();
     }
-    return new BackupTrailer(round, constraints(), List.copyOf(warnings), cut != null);
+    return new BackupTrailer(round, constraints(), List.copyOf(warnings), true);
   }
 
   private static long lastRound(ChildEntry entry) {

@@ -2,15 +2,22 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DeletionMark;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.RestoreOrder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -100,18 +107,32 @@ public final class ClusterRestore {
   }
 
   private void requireEmpty() {
-    ChildExporter children = new ChildExporter(node.lookup(), warning -> {});
-    for (int segment = 0; segment < node.segments(); segment++) {
-      for (String name : node.namesIn(segment)) {
+    Map<Integer, TombstoneHorizon> horizons = new HashMap<>();
+    for (int home = 0; home < node.segments(); home++) {
+      for (String name : node.namesIn(home)) {
+        int segment = node.lookup().segmentOf(name);
+        TombstoneHorizon horizon = horizons.computeIfAbsent(segment, node.lookup()::horizon);
         if (!name.startsWith(LockTable.PREFIX)
-            && children
-                .export(name)
-                .map(SavedChild::readEntry)
-                .filter(RestoreOrder::isOccupied)
-                .isPresent()) {
+            && isOccupied(node.lookup().key(segment, name), horizon)) {
           throw BackupLog.LOG.notEmpty(name);
         }
       }
     }
+  }
+
+  /** An entry that cannot be read, or whose child has just moved on, counts as occupied. */
+  private boolean isOccupied(String key, TombstoneHorizon horizon) {
+    String stateKey = RegistryKey.stateOf(key);
+    Map<String, ChildEntry> current =
+        node.registry().forHolder().current(List.of(key, stateKey), horizon);
+    ChildEntry entry = current.get(key);
+    ChildEntry state = current.get(stateKey);
+    return entry != null
+        && (entry.isUnreadable()
+            || entry.desired() instanceof DesiredState.Placed
+            || (RestoreOrder.isOccupied(entry)
+                && !horizon.hides(entry)
+                && (state == null
+                    || !DeletionMark.ends(entry.desired().startId(), state.desired()))));
   }
 }

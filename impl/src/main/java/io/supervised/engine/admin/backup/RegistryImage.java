@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A copy of the registry that keeps the newest of the entries that were added for each key. It is divided into parts, each with all keys of its
  * children, so that only one part must be in memory. A large image moves to a temporary file. Not thread-safe.
  */
-final class RegistryImage implements ChildExporter.Source, AutoCloseable {
+final class RegistryImage implements AutoCloseable {
 
   static final int PARTS = 1_024;
   static final int BUFFER_BYTES = 16 << 20;
@@ -129,8 +129,7 @@ final class RegistryImage implements ChildExporter.Source, AutoCloseable {
   }
 
   /** A moving child may have arrived, and even left again, before its previous segment has recorded that. */
-  @Override
-  public int segmentOf(String name) {
+  int segmentOf(String name) {
     int segment = keys.homeOf().applyAsInt(name);
     Set<Integer> visited = new HashSet<>();
     while (visited.add(segment)) {
@@ -154,27 +153,21 @@ final class RegistryImage implements ChildExporter.Source, AutoCloseable {
     return decode(loaded, keys.key(segment, name));
   }
 
-  @Override
-  public TombstoneHorizon horizon(int segment) {
+  TombstoneHorizon horizon(int segment) {
     return segment == HeldSegments.LOCAL
         ? TombstoneHorizon.NONE
         : TombstoneHorizon.read(
             name -> decode(horizons, RegistryKey.stateOf(keys.key(segment, name))));
   }
 
-  @Override
-  public Optional<ChildEntry> read(String key, TombstoneHorizon horizon) {
+  /** Returns a placeholder for an entry in the format of a newer version. */
+  Optional<ChildEntry> read(String key) {
     return decode(loaded, key);
   }
 
   private static Optional<ChildEntry> decode(Map<String, byte[]> entries, String key) {
     return Optional.ofNullable(entries.get(key))
         .map(entry -> EntryCodec.readOrUnreadable(key, entry));
-  }
-
-  @Override
-  public boolean changes() {
-    return false;
   }
 
   @Override

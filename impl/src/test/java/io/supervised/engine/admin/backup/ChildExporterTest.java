@@ -11,17 +11,13 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.InMemoryReplicatedMap;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.registry.history.OperationIds;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +36,6 @@ class ChildExporterTest {
       new DesiredState.SavedState(START_ID, new Snapshot(0, new byte[] {7}));
 
   private final Map<String, byte[]> entries = new HashMap<>();
-  private Runnable onStateRead = () -> {};
 
   @Test
   void a_child_that_a_horizon_hides_is_left_out() {
@@ -51,14 +46,6 @@ class ChildExporterTest {
     assertThat(export()).isEmpty();
     put(NAME, STARTED, 4);
     assertThat(export()).isPresent();
-  }
-
-  @Test
-  void a_child_whose_state_is_deleted_before_its_entry_is_not_saved_empty() {
-    put(NAME, STARTED, 1);
-    put(STATE, new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED), 3);
-    onStateRead = () -> put(NAME, new DesiredState.Ended(UUID.randomUUID(), true), 2);
-    assertThat(export()).isEmpty();
   }
 
   @Test
@@ -100,21 +87,13 @@ class ChildExporterTest {
   }
 
   private Optional<SavedChild> export() {
-    // the registry only calls archive and get
-    Object grid = Proxy.newProxyInstance(
-        getClass().getClassLoader(),
-        new Class<?>[] {ReplicatedMap.class, WriteListener.class},
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("archive")) {
-            return Optional.empty();
-          } else if (STATE.equals(arguments[0])) {
-            onStateRead.run();
-          }
-          return entries.get(arguments[0]);
-        });
     try (ChildRegistry registry = new ChildRegistry("exporter-test")) {
-      registry.open((ReplicatedMap) grid, InMemoryReplicatedMap.INDIRECT, (WriteListener) grid);
-      return new ChildExporter(new RegistryLookup(registry, name -> 0), warning -> {}).export(NAME);
+      RegistryLookup keys = new RegistryLookup(registry, name -> 0);
+      try (RegistryImage image = new RegistryImage(keys, RegistryImage.BUFFER_BYTES)) {
+        entries.forEach(image::add);
+        image.load(Math.floorMod(RegistryLookup.childHash(NAME), RegistryImage.PARTS));
+        return new ChildExporter(keys, image, warning -> {}).export(NAME);
+      }
     }
   }
 }

@@ -13,7 +13,6 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.util.HashMap;
 import java.util.List;
@@ -51,9 +50,8 @@ class RegistryImageTest {
     for (int part = 0; part < RegistryImage.PARTS; part++) {
       image
           .load(part)
-          .forEach(name -> writes.put(
-              name,
-              image.read(name, TombstoneHorizon.NONE).orElseThrow().written().sequence()));
+          .forEach(
+              name -> writes.put(name, image.read(name).orElseThrow().written().sequence()));
     }
 
     assertThat(writes).hasSize(names);
