@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.thread.Waits;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
@@ -52,7 +53,7 @@ final class EventStream implements Flow.Subscriber<Object> {
   Optional<Throwable> open(Flow.Publisher<?> values) {
     values.subscribe(this);
     try {
-      decided.get(FIRST_VALUE_SECONDS, SECONDS);
+      Waits.get(decided, FIRST_VALUE_SECONDS, SECONDS);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     } catch (TimeoutException | ExecutionException late) {
@@ -60,11 +61,11 @@ final class EventStream implements Flow.Subscriber<Object> {
     }
     decided.complete(Optional.empty());
     synchronized (this) {
-      if (decided.join().isEmpty() && !ended) {
+      if (Waits.join(decided).isEmpty() && !ended) {
         streams.add(this);
       }
     }
-    return decided.join();
+    return Waits.join(decided);
   }
 
   @Override
@@ -82,7 +83,7 @@ final class EventStream implements Flow.Subscriber<Object> {
             .mediaType(MediaType.APPLICATION_JSON_TYPE)
             .data(data.getClass(), data)
             .build())
-        .thenRunAsync(() -> subscription.join().request(1), writer);
+        .thenRunAsync(() -> Waits.join(subscription).request(1), writer);
   }
 
   private static String quoted(String text) {

@@ -6,6 +6,7 @@ import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.Waits;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ record DrainRoute(Supervisor supervisor) implements HttpRoute {
 
   private static boolean completes(CompletableFuture<Void> drain, Duration wait) {
     try {
-      drain.get(wait.toMillis(), TimeUnit.MILLISECONDS);
+      Waits.get(drain, wait.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException inProgress) {
       return false;

@@ -2,7 +2,7 @@
  * Services that several areas share and that know nothing of supervision. Every area may use them, {@code core} only {@code retry}, and they use none.
  *
  * <ul>
- *   <li>{@code thread}: {@code Scheduler} for delayed tasks, {@code SerialExecutor} and {@code DaemonThreads}.
+ *   <li>{@code thread}: {@code Scheduler} for delayed tasks, {@code Waits} for futures, {@code SerialExecutor} and {@code DaemonThreads}.
  *   <li>{@code retry}: {@code Backoff}, the delays of all retries.
  *   <li>{@code wire}: the binary primitives of all codecs, and {@code FrameChannel}, which carries frames between nodes.
  *   <li>{@code format}: {@code FormatGate}, which says which formats all members can read.

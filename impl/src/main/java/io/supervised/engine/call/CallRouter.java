@@ -6,6 +6,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.RecordedQuery;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.monitor.CallTimer;
@@ -606,12 +607,12 @@ public final class CallRouter {
         thread.serve(call.deadline() - local.clock().getAsLong());
       }
       long remaining = call.deadline() - local.clock().getAsLong();
-      return call.outcome().get(remaining, TimeUnit.NANOSECONDS);
+      return Waits.get(call.outcome(), remaining, TimeUnit.NANOSECONDS);
     } catch (TimeoutException timeout) {
       outgoing.expire(call.child(), local.clock().getAsLong());
       call.complete(
           outcomes.timedOut(call, cluster.self())); // no effect: the call has already ended
-      return call.outcome().join();
+      return Waits.join(call.outcome());
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     } catch (InterruptedException stop) {

@@ -157,7 +157,7 @@ public final class CacheMap implements ImportTarget {
           return own;
         }
       }
-      return replicated ? cache.get(key) : remote.read(() -> cache.getAsync(key));
+      return remote.read(() -> cache.getAsync(key));
     } catch (CacheException failed) {
       throw unreadable(failed);
     }

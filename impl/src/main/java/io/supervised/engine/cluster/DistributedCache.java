@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
@@ -161,13 +162,15 @@ public final class DistributedCache implements PartitionedCache {
   public void repeatLeave() throws InterruptedException {
     GlobalComponentRegistry components = GlobalComponentRegistry.of(cache.getCacheManager());
     try {
-      new TopologyManagementHelper(components)
-          .executeOnCoordinator(
-              components.getComponent(Transport.class),
-              new CacheLeaveCommand(cache.getName(), self, NO_REBALANCE),
-              LEAVE_TIMEOUT_MILLIS)
-          .toCompletableFuture()
-          .get(LEAVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      Waits.get(
+          new TopologyManagementHelper(components)
+              .executeOnCoordinator(
+                  components.getComponent(Transport.class),
+                  new CacheLeaveCommand(cache.getName(), self, NO_REBALANCE),
+                  LEAVE_TIMEOUT_MILLIS)
+              .toCompletableFuture(),
+          LEAVE_TIMEOUT_MILLIS,
+          TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException | RuntimeException failed) {
       // The handoff repeats the request, and reports the copies that remain.
       ClusterLog.LOG.debugf(failed, "the coordinator has not confirmed that %s leaves", self);

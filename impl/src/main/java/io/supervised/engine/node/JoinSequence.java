@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.StartupException;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.arbiter.DatabaseProof;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
@@ -63,7 +64,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
       if (!isDone(joined, first)) {
         logAwaitedNodes();
       }
-      joined.get(timeout().minus(first).toMillis(), TimeUnit.MILLISECONDS);
+      Waits.get(joined, timeout().minus(first).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       throw EngineLog.LOG.notAdmitted(
           name,
@@ -101,7 +102,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
   private static boolean isDone(CompletableFuture<Void> joined, Duration timeout)
       throws InterruptedException, ExecutionException {
     try {
-      joined.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      Waits.get(joined, timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException notYet) {
       return false;

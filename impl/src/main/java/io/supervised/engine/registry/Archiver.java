@@ -1,12 +1,12 @@
 package io.supervised.engine.registry;
 
+import io.supervised.engine.base.thread.Waits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
@@ -94,7 +94,7 @@ public final class Archiver {
                 || horizon.hidesCopy(EntryCodec.readOrUnreadable(each.getKey(), each.getValue())))
             .map(each -> map.forget(each.getKey(), each.getValue()).toCompletableFuture())
             .toList()
-            .forEach(CompletableFuture::join);
+            .forEach(Waits::join);
       }
       batch.clear();
     }

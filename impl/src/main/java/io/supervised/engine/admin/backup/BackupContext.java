@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.health.NodeSurvey;
@@ -130,7 +131,7 @@ public record BackupContext(
   <R> R await(CompletableFuture<R> reply, Runnable everySecond) {
     while (true) {
       try {
-        return reply.get(1, TimeUnit.SECONDS);
+        return Waits.get(reply, 1, TimeUnit.SECONDS);
       } catch (TimeoutException pending) {
         requireQuorum();
         everySecond.run();

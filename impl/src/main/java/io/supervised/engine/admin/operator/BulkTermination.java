@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.segment.command.ChildOperations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ public final class BulkTermination {
       List<Failure> failures = new ArrayList<>();
       for (Map.Entry<String, CompletableFuture<Boolean>> each : pending.entrySet()) {
         try {
-          terminated += each.getValue().join() ? 1 : 0;
+          terminated += Waits.join(each.getValue()) ? 1 : 0;
         } catch (CompletionException failed) {
           failures.add(new Failure(
               each.getKey(), String.valueOf(ChildOperations.reason(failed).getMessage())));

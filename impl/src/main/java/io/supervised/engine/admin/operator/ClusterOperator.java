@@ -4,6 +4,7 @@ import io.supervised.QuorumLostException;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.health.NodeSurvey;
 import io.supervised.engine.operator.DeliveryList;
@@ -73,7 +74,7 @@ public final class ClusterOperator {
   public <R> Map<String, R> survey(Function<NodeOperator, R> question) {
     var pending = nodes.<R>askOthers(node -> node.callAsync(question::apply));
     R own = question.apply(local);
-    Map<String, R> answers = new TreeMap<>(pending.join());
+    Map<String, R> answers = new TreeMap<>(Waits.join(pending));
     answers.put(nodes.self(), own);
     return answers;
   }

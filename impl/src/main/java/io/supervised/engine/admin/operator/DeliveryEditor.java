@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
@@ -83,6 +84,6 @@ record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) 
     if (!child.awaitEnd(task)) {
       throw confirmation.unconfirmed().apply("its snapshot is still running");
     }
-    return task.result().join();
+    return Waits.join(task.result());
   }
 }

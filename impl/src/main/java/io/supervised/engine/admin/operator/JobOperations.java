@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.child.MailboxTask;
@@ -44,9 +45,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
   }
 
   List<JobStatus> of(String child) {
-    return segments
-        .load(child)
-        .join()
+    return Waits.join(segments.load(child))
         .filter(entry -> entry.shouldRun() || entry.isPassivated())
         .flatMap(entry -> owner(child, entry))
         .map(this::jobs)
@@ -89,7 +88,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     }
     MailboxTask<JobRun> task = host.jobs().runNow(live.get(), method);
     return child.awaitEnd(task)
-        ? task.result().join().map(JobProgress::new)
+        ? Waits.join(task.result()).map(JobProgress::new)
         : Optional.of(new JobProgress(null));
   }
 }

@@ -5,6 +5,7 @@ import io.supervised.SupervisedException;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.operator.ParkedChildren;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -70,10 +71,9 @@ public final class ParkedSweep {
       List<String> page = List.of("");
       do {
         page = search(bean, page.get(page.size() - 1));
-        CompletableFuture.allOf(page.stream()
-                .map(child -> CompletableFuture.runAsync(() -> resolve(child), threads))
-                .toArray(CompletableFuture<?>[]::new))
-            .join();
+        Waits.join(CompletableFuture.allOf(page.stream()
+            .map(child -> CompletableFuture.runAsync(() -> resolve(child), threads))
+            .toArray(CompletableFuture<?>[]::new)));
       } while (page.size() == ParkedChildren.PAGE);
       return result();
     } finally {

@@ -3,6 +3,7 @@ package io.supervised.engine.admin.operator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.activation.ChildHost;
@@ -121,7 +122,7 @@ final class StateEditor {
     if (!child.awaitEnd(task)) {
       throw AdminLog.LOG.unconfirmed(child.name(), "its snapshot is still running");
     }
-    return task.result().join();
+    return Waits.join(task.result());
   }
 
   private Snapshot current(StateOperations state) {

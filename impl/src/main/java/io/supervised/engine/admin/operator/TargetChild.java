@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.WriteOutcome;
@@ -97,7 +98,8 @@ record TargetChild(
   /** Empty after {@link #WAIT}. */
   static <T> Optional<T> await(CompletionStage<T> result) {
     try {
-      return Optional.of(result.toCompletableFuture().get(WAIT.toNanos(), TimeUnit.NANOSECONDS));
+      return Optional.of(
+          Waits.get(result.toCompletableFuture(), WAIT.toNanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException late) {
       return Optional.empty();
     } catch (InterruptedException stop) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.base.jdbc;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,12 +35,12 @@ public final class SchemaCheck {
               task -> DaemonThreads.create(task, threadName).start()));
     }
     if (results.entrySet().stream()
-        .allMatch(
-            result -> !result.getKey().isRequired() || result.getValue().join().isEmpty())) {
+        .allMatch(result ->
+            !result.getKey().isRequired() || Waits.join(result.getValue()).isEmpty())) {
       return;
     }
     List<UnusableTableException> unusable =
-        results.values().stream().flatMap(result -> result.join().stream()).toList();
+        results.values().stream().flatMap(result -> Waits.join(result).stream()).toList();
     throw DatabaseLog.LOG.unusableTables(
         unusable.stream().map(each -> each.table).collect(Collectors.joining(", ")),
         unusable.get(0).dialect,

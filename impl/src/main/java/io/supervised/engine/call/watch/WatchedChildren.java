@@ -1,5 +1,6 @@
 package io.supervised.engine.call.watch;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.frame.CallFrame.Interest;
 import io.supervised.engine.call.frame.CallFrame.Notice;
 import io.supervised.engine.call.location.ChildLocations;
@@ -114,11 +115,10 @@ final class WatchedChildren {
   Set<Watcher> current() {
     Set<Watcher> current = new HashSet<>();
     for (String child : interests.keySet()) {
-      children
-          .versionOf(child)
-          .toCompletableFuture()
-          .completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS) // the node may be stopping
-          .join()
+      Waits.join(children
+              .versionOf(child)
+              .toCompletableFuture()
+              .completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS))
           .ifPresent(version -> interestsIn(child).forEach((watcher, known) -> {
             if (known.version().matches(version)) {
               current.add(watcher);

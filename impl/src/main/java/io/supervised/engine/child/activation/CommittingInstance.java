@@ -2,6 +2,7 @@ package io.supervised.engine.child.activation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallCommit;
@@ -219,13 +220,13 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext, U
     if (child.replicatedLedger().isFinished()) {
       terminate(); // the scheduler repeats a failure
     } else if (child.replicatedLedger().terminating() && child.bean().entity().isPresent()) {
-      host.listener().ending(child).toCompletableFuture().join(); // a lookup repeats a failure
+      Waits.join(host.listener().ending(child)); // a lookup repeats a failure
     }
   }
 
   @Override
   public void terminate() {
-    requestTermination().toCompletableFuture().join();
+    Waits.join(requestTermination());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.supervised.engine.child.commit;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -156,7 +157,7 @@ public final class CallCommit {
     var unused = stage.whenComplete(
         (value, thrown) -> completion.complete(() -> finish(result, value, thrown)));
     if (completion.isDone()) {
-      completion.join().run();
+      Waits.join(completion).run();
     } else {
       var unusedToo = completion.thenAccept(completionExecutor()::execute);
     }

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.StateWriter;
@@ -68,7 +69,7 @@ public final class CheckpointReplication {
     CompletableFuture<WriteOutcome> last = lastWrite;
     if (last != null
         && checkpoint.hasSameContent(written)
-        && (!last.isDone() || last.join().isSafe())) {
+        && (!last.isDone() || Waits.join(last).isSafe())) {
       return last;
     }
     if (!checkpoint.hasSameContent(restored)) {
@@ -120,7 +121,7 @@ public final class CheckpointReplication {
       last = lastWrite;
     }
     if (last != null) {
-      await(last.isDone() && !last.join().isSafe() ? write() : last);
+      await(last.isDone() && !Waits.join(last).isSafe() ? write() : last);
     }
   }
 
@@ -133,7 +134,7 @@ public final class CheckpointReplication {
   public void await(CompletableFuture<WriteOutcome> write) {
     WriteOutcome outcome;
     try {
-      outcome = write.get();
+      outcome = Waits.get(write);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
       throw child.outcomeUnknown("the thread was interrupted during the write");

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.entity;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.commit.CommitContext;
@@ -168,7 +169,7 @@ public final class EntityLife {
       return true; // reads continue while the store fails, and the write follows when it returns
     }
     try {
-      OptionalLong confirmed = until.get(RECORD_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      OptionalLong confirmed = Waits.get(until, RECORD_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       confirmed.ifPresent(time -> recordedUntil = time);
       return confirmed.isPresent();
     } catch (InterruptedException stop) {

@@ -2,6 +2,7 @@ package io.supervised.engine.child.timer;
 
 import io.supervised.Cron.Missed;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
@@ -161,7 +162,7 @@ final class CronTimer implements Delivery {
   /** Records a tick and waits until it is replicated to all members; false if the tick must not run. */
   private boolean recordTickAndWait(Instant time) {
     try {
-      return child.recordTick(method.tickKey(), time).toCompletableFuture().get();
+      return Waits.get(child.recordTick(method.tickKey(), time).toCompletableFuture());
     } catch (ExecutionException failed) {
       throw new IllegalStateException(failed);
     } catch (InterruptedException stop) {

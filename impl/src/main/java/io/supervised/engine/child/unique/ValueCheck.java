@@ -3,6 +3,7 @@ package io.supervised.engine.child.unique;
 import io.supervised.DuplicateValueException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.codec.index.IndexedField;
@@ -132,7 +133,7 @@ public final class ValueCheck {
     requested.computeIfAbsent(segment, none -> ConcurrentHashMap.newKeySet()).addAll(claims);
     Map<Claim, CompletableFuture<Void>> asked = new HashMap<>();
     for (int round = 1; ; round++) {
-      List<Claim> others = cluster.take(segment, claims, until(deadline)).get();
+      List<Claim> others = Waits.get(cluster.take(segment, claims, until(deadline)));
       if (others.isEmpty()) {
         return;
       } else if (round >= ATTEMPTS_BEFORE_ASKING) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.unit;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unit.UnitRequest.Kind;
 import java.lang.reflect.InvocationTargetException;
@@ -74,10 +75,8 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
   private Verdict decide(UnitId id, List<String> entities) {
     return entities.isEmpty()
         ? Verdict.COMMITTED
-        : node.send(
-                id.coordinator(),
-                new UnitRequest(Kind.DECIDE, id, entities.subList(1, entities.size())))
-            .toCompletableFuture()
-            .join();
+        : Waits.join(node.send(
+            id.coordinator(),
+            new UnitRequest(Kind.DECIDE, id, entities.subList(1, entities.size()))));
   }
 }

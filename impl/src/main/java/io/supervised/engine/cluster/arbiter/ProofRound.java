@@ -8,6 +8,7 @@ import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.peer.Inquiry.Reply;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.peer.PeerNetwork;
@@ -83,7 +84,7 @@ final class ProofRound {
     List<Reply> replies = new ArrayList<>();
     try {
       for (Future<Reply> reply : threads.invokeAll(inquiries)) {
-        replies.add(reply.get());
+        replies.add(Waits.get(reply));
       }
     } catch (ExecutionException failed) {
       throw new IllegalStateException(failed.getCause());

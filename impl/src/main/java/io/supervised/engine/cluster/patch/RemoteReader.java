@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.log.ClusterLog;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -12,7 +13,7 @@ import org.infinispan.commons.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the reads of a distributed cache, and repeats them after a topology change. In Infinispan, a read that is in flight during
+ * Bounds the remote reads of a cache, and repeats them after a topology change. In Infinispan, a read that is in flight during
  * successive merges can outlast the remote timeout, and a synchronous {@code get} then blocks its thread. Thread-safe.
  *
  * <p>Can be removed once Infinispan applies the remote timeout to a read as a whole.
@@ -30,7 +31,7 @@ public record RemoteReader(IntSupplier topology, Duration timeout) {
     Future<byte[]> reply = request.get();
     while (true) {
       try {
-        return reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        return Waits.get(reply, POLL_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException pending) {
         if (System.nanoTime() - deadline > 0) {
           throw new CacheException(ClusterLog.LOG.readTimedOut(timeout), pending);

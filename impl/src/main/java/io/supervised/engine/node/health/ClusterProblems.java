@@ -1,6 +1,7 @@
 package io.supervised.engine.node.health;
 
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class ClusterProblems {
 
   /** Uses the answers of the previous round if the others take longer than {@code wait}. */
   ProblemList gather(Duration wait) {
-    Map<String, List<Problem>> answers = answers(wait).join();
+    Map<String, List<Problem>> answers = Waits.join(answers(wait));
     Map<String, List<Problem>> byNode = new LinkedHashMap<>();
     byNode.put(survey.self(), local.get());
     List<String> silent = new ArrayList<>();
@@ -50,7 +51,7 @@ final class ClusterProblems {
 
   private synchronized CompletableFuture<Map<String, List<Problem>>> answers(Duration wait) {
     if (round.isDone()) {
-      previous = round.join();
+      previous = Waits.join(round);
       round = survey.askOthers(node -> node.call(NodeOperator::problems));
     }
     return round.copy().completeOnTimeout(previous, wait.toMillis(), TimeUnit.MILLISECONDS);

@@ -3,6 +3,7 @@ package io.supervised.engine.node.health;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.activation.ChildHost;
@@ -148,9 +149,8 @@ public final class NodeMonitor {
    */
   public Map<String, CallReport> calls(Collection<String> named, int busiest) {
     List<String> children = List.copyOf(named);
-    Map<String, CallReport> reports = new TreeMap<>(survey
-        .askOthers(node -> node.call(operator -> operator.calls(children, busiest)))
-        .join());
+    Map<String, CallReport> reports = new TreeMap<>(Waits.join(
+        survey.askOthers(node -> node.call(operator -> operator.calls(children, busiest)))));
     reports.put(survey.self(), host.calls(children, busiest));
     return reports;
   }

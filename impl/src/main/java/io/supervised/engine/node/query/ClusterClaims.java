@@ -1,5 +1,6 @@
 package io.supervised.engine.node.query;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.child.unique.ClaimCluster;
@@ -120,7 +121,7 @@ public final class ClusterClaims implements ClaimCluster {
     for (int segment = 0;
         segment < segments() && queries.formats().allows(Claim.LEVEL);
         segment++) {
-      for (Claim claim : send(segment, "", "", deadline()).join()) {
+      for (Claim claim : Waits.join(send(segment, "", "", deadline()))) {
         var unused = releaseIfEnded(claim);
       }
     }

@@ -3,6 +3,7 @@ package io.supervised.engine.node.query;
 import io.supervised.SerializationException;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.codec.index.Match;
 import io.supervised.engine.codec.index.Match.Position;
@@ -103,7 +104,7 @@ final class HolderScan {
       throws InterruptedException, ExecutionException, TimeoutException {
     Window window = request.window();
     try {
-      add(request, request.reply().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));
+      add(request, Waits.get(request.reply(), end - System.nanoTime(), TimeUnit.NANOSECONDS));
     } catch (ExecutionException failed) {
       if (aggregate == null
           || window.limit() == 1

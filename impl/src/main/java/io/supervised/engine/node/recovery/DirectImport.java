@@ -1,5 +1,6 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.ImportTarget;
@@ -45,7 +46,7 @@ final class DirectImport {
       lastReceived.put(from, batch.entries());
       boolean applied = apply(batch);
       if (applied) {
-        passing.join(); // bounds the heap that batches take
+        Waits.join(passing); // bounds the heap that batches take
         passing = CompletableFuture.runAsync(() -> batch.entries().forEach(received), executor);
       }
       return applied;
@@ -64,7 +65,7 @@ final class DirectImport {
   /** Stops accepting batches, and returns the last one of each sender, which may have died before all members had it. See {@link ImportTurns#beginSaving}. */
   Collection<Map<String, byte[]>> finish(BooleanSupplier patient) throws InterruptedException {
     turns.beginSaving(patient);
-    passing.join();
+    Waits.join(passing);
     return lastReceived.values();
   }
 

@@ -2,6 +2,7 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.jdbc.DatabaseLog;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
@@ -126,7 +127,7 @@ public final class RejoinGuard implements ReplicaGuard {
     CompletableFuture<Void> running = attemptIfDue(false);
     try {
       if (running != null) {
-        running.get(WAIT_SECONDS, TimeUnit.SECONDS);
+        Waits.get(running, WAIT_SECONDS, TimeUnit.SECONDS);
       }
     } catch (ExecutionException | TimeoutException unfinished) {
       DatabaseLog.LOG.debug("the data grid is not complete yet", unfinished);

@@ -1,6 +1,7 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.Token;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -138,10 +139,7 @@ public final class RestartMarks {
       if (marks.equals(published)) {
         return;
       }
-      present = map.replace(KEY, present, successor(present))
-          .toCompletableFuture()
-          .join()
-          .orElse(null);
+      present = Waits.join(map.replace(KEY, present, successor(present))).orElse(null);
     } while (present != null);
   }
 

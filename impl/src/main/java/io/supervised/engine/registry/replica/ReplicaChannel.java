@@ -3,6 +3,7 @@ package io.supervised.engine.registry.replica;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.registry.log.RegistryLog;
 import java.io.IOException;
@@ -97,7 +98,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
   private static Optional<byte[]> await(CompletableFuture<byte[]> reply, BooleanSupplier awaited) {
     while (reply.isDone() || awaited.getAsBoolean()) {
       try {
-        return Optional.of(reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
+        return Optional.of(Waits.get(reply, POLL_MILLIS, TimeUnit.MILLISECONDS));
       } catch (TimeoutException notYet) {
         // the loop checks whether to keep waiting
       } catch (ExecutionException failed) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.registry.replica;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.replica.InSyncTable;
 import io.supervised.engine.core.replica.ReplicaId;
@@ -118,11 +119,10 @@ public final class ReplicaJournal {
   }
 
   void save(Map<String, byte[]> entries) {
-    directory.ifPresent(store -> CompletableFuture.allOf(entries.entrySet().stream()
+    directory.ifPresent(store -> Waits.join(CompletableFuture.allOf(entries.entrySet().stream()
             .map(entry -> store.write(entry.getKey(), entry.getValue()).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS)
-        .join());
+        .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS)));
   }
 
   private String key() {

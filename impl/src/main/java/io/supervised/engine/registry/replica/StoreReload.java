@@ -1,6 +1,7 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
@@ -37,8 +38,8 @@ final class StoreReload {
     }
     try {
       boolean loaded = running == null
-          ? start(store, Set.copyOf(segments)).get(WAIT.toMillis(), TimeUnit.MILLISECONDS)
-          : running.get(0, TimeUnit.MILLISECONDS);
+          ? Waits.get(start(store, Set.copyOf(segments)), WAIT.toMillis(), TimeUnit.MILLISECONDS)
+          : Waits.get(running, 0, TimeUnit.MILLISECONDS);
       running = null;
       return loaded && requested.containsAll(segments);
     } catch (ExecutionException failed) {

@@ -7,6 +7,7 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.NearTo;
 import io.supervised.StartResult;
 import io.supervised.StartResult.Rejected;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
@@ -140,7 +141,7 @@ final class BulkStart {
   private void awaitAll() {
     try {
       // each completes by its deadline, and none fails
-      CompletableFuture.allOf(inFlight.toArray(CompletableFuture[]::new)).get();
+      Waits.get(CompletableFuture.allOf(inFlight.toArray(CompletableFuture[]::new)));
       inFlight.clear();
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);

@@ -10,6 +10,7 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.child.unit.UnitScope;
 import io.supervised.engine.registry.StoredSpec;
@@ -378,8 +379,8 @@ public record ChildOperations(
 
   static <R> R await(String description, CompletableFuture<R> operation, Duration limit) {
     try {
-      return operation.get(
-          CallOptions.nanos(limit) + DEADLINE_GRACE.toNanos(), TimeUnit.NANOSECONDS);
+      return Waits.get(
+          operation, CallOptions.nanos(limit) + DEADLINE_GRACE.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException failed) {
       throw asUnchecked(failed.getCause());
     } catch (TimeoutException late) {
@@ -401,7 +402,7 @@ public record ChildOperations(
   /** Waits even if the thread is interrupted. */
   static <R> R awaitUninterruptibly(CompletableFuture<R> operation) {
     try {
-      return operation.join();
+      return Waits.join(operation);
     } catch (CompletionException failed) {
       throw asUnchecked(failed.getCause());
     }

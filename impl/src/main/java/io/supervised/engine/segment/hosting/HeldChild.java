@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -90,7 +91,7 @@ public final class HeldChild {
 
   /** Asks on the segment thread; empty if the segment is no longer held under the same grant. */
   public <T> Optional<T> ask(Function<StateReplacement, T> question) {
-    return threads
+    return Waits.join(threads
         .decisions()
         .askLater(
             () -> !isHeld.getAsBoolean()
@@ -105,8 +106,7 @@ public final class HeldChild {
                       SegmentLog.LOG.failed(failed);
                       return Optional.empty();
                     }),
-            Optional.<T>empty())
-        .join();
+            Optional.<T>empty()));
   }
 
   /** The entry that the next activation would read its state from. */

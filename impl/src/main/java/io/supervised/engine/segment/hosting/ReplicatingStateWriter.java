@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.base.thread.SerialExecutor;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.entity.Succession;
 import io.supervised.engine.child.ledger.BacklogPage;
 import io.supervised.engine.child.state.StateWriter;
@@ -230,10 +231,8 @@ final class ReplicatingStateWriter implements StateWriter {
 
   /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
   Optional<ChildEntry> reserve(Snapshot state) {
-    return decisions
-        .askLater(
-            () -> CompletableFuture.completedStage(reserveNow(state)), Optional.<ChildEntry>empty())
-        .join();
+    return Waits.join(decisions.askLater(
+        () -> CompletableFuture.completedStage(reserveNow(state)), Optional.<ChildEntry>empty()));
   }
 
   private Optional<ChildEntry> reserveNow(Snapshot state) {

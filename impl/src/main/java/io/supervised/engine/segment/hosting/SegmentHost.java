@@ -3,6 +3,7 @@ package io.supervised.engine.segment.hosting;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Token;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ChildHost;
@@ -291,12 +292,11 @@ public final class SegmentHost implements AutoCloseable {
     Map<String, ChildEntry> found = new HashMap<>();
     for (HostedSegment segment : held()) {
       if (segment.number >= plan.hashed() && selected.test(segment.number)) {
-        found.putAll(ask(segment.number, Map.<String, ChildEntry>of(), supervisor -> {
-              Map<String, ChildEntry> wanted = new HashMap<>();
-              supervisor.forEachWanted(wanted::put);
-              return CompletableFuture.completedStage(wanted);
-            })
-            .join());
+        found.putAll(Waits.join(ask(segment.number, Map.<String, ChildEntry>of(), supervisor -> {
+          Map<String, ChildEntry> wanted = new HashMap<>();
+          supervisor.forEachWanted(wanted::put);
+          return CompletableFuture.completedStage(wanted);
+        })));
         segment.storage().passivatedOf(Set.of()).forEach(found::putIfAbsent);
       }
     }
@@ -321,7 +321,7 @@ public final class SegmentHost implements AutoCloseable {
     if (!threads.execute(() -> visited.complete(wanted))) {
       return;
     }
-    visited.join().forEach(select);
+    Waits.join(visited).forEach(select);
     if (beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent())) {
       for (HostedSegment segment : held()) { // one at a time, since there may be many
         Map<String, ChildEntry> passivated = segment.storage().passivatedOf(names);
@@ -338,17 +338,16 @@ public final class SegmentHost implements AutoCloseable {
 
   /** A name for an operator's request; empty if this node cannot answer for it now. Blocks. */
   public Optional<HeldChild> heldChild(int number, String name) {
-    return ask(
-            number,
-            Optional.<HeldChild>empty(),
-            supervisor -> new HeldChild(
-                    requireNonNull(segments.get(number)),
-                    name,
-                    plan,
-                    threads,
-                    () -> find(number) == supervisor)
-                .ifResponsible())
-        .join();
+    return Waits.join(ask(
+        number,
+        Optional.<HeldChild>empty(),
+        supervisor -> new HeldChild(
+                requireNonNull(segments.get(number)),
+                name,
+                plan,
+                threads,
+                () -> find(number) == supervisor)
+            .ifResponsible()));
   }
 
   /** The entry of a name in a segment that is open on this node; empty for an evicted child. */

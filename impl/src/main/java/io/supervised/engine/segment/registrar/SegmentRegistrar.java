@@ -3,6 +3,7 @@ package io.supervised.engine.segment.registrar;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -53,7 +54,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     List<CompletableFuture<Reply>> replies =
         orders.stream().map(order -> step.apply(order).toCompletableFuture()).toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
-        .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
+        .thenApply(done -> replies.stream().map(Waits::join).toList());
   }
 
   private CompletionStage<Reply> withResolved(

@@ -2,6 +2,7 @@ package io.supervised.engine.registry.store.table;
 
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.backend.FailureText;
@@ -91,7 +92,7 @@ final class QueryLane {
 
   private <V> V await(Future<V> result) {
     try {
-      return result.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return Waits.get(result, patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(RegistryLog.LOG.queryInterrupted());
