@@ -32,7 +32,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <previous.version>0.1.0-SNAPSHOT</previous.version>
+    <!-- The previous release, 0.1.0-M6, and the folder into which .ci/build-previous builds it -->
+    <previous.commit>52950ac90bfad361ed93e4a50e0cbf73f8f4e4f5</previous.commit>
+    <previous.jars>.previous-release/${previous.commit}</previous.jars>
 
     <!-- what users get -->
     <annotation-api.version>2.1.1</annotation-api.version>
@@ -80,6 +82,8 @@
     <server-tests.phase>none</server-tests.phase>
     <!-- The tests of the module faults check the test harness, not the product -->
     <harness-tests.phase>none</harness-tests.phase>
+    <!-- The API comparison needs the Git history, which a source archive or a shallow clone lacks -->
+    <api-comparison.phase>none</api-comparison.phase>
     <!-- how much of each simulation runs -->
     <simulation.percent>1</simulation.percent>
     <!-- by name, with commas between them, or all -->
@@ -94,6 +98,8 @@
     <test.agent />
     <!-- for short runs: compiling well takes longer than it saves; the JVM would leave such code 48 MB, which can be too little -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=128m</test.jvm>
+    <!-- further options for the JVMs that run the tests -->
+    <test.options />
   </properties>
 
   <dependencyManagement>
@@ -312,17 +318,14 @@
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/../tck/src/test/previous-build/${project.artifactId}-${previous.version}.jar</path>
+                <path>${project.basedir}/../${previous.jars}/${project.artifactId}.jar</path>
               </file>
             </oldVersion>
             <parameter>
               <onlyModified>true</onlyModified>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              <!-- japicmp takes an annotation element with a default for an abstract method -->
-              <excludes>
-                <exclude>io.supervised.Indexed#unique()</exclude>
-              </excludes>
+              <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
             </parameter>
           </configuration>
           <executions>
@@ -330,6 +333,7 @@
               <goals>
                 <goal>cmp</goal>
               </goals>
+              <phase>${api-comparison.phase}</phase>
             </execution>
           </executions>
         </plugin>
@@ -388,6 +392,30 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>build-previous</id>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <phase>${api-comparison.phase}</phase>
+            <configuration>
+              <executable>bash</executable>
+              <arguments>
+                <argument>.ci/build-previous</argument>
+                <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
+              </arguments>
+              <environmentVariables>
+                <MVN>${maven.home}/bin/mvn</MVN>
+              </environmentVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
@@ -427,7 +455,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.6</version>
         <configuration>
-          <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+          <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} ${test.options} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
           <systemPropertyVariables>
             <launcher.archives>${project.build.directory}/class-archives</launcher.archives>
           </systemPropertyVariables>
@@ -560,9 +588,17 @@
         <slow-tests.phase>test</slow-tests.phase>
         <server-tests.phase>integration-test</server-tests.phase>
         <harness-tests.phase>test</harness-tests.phase>
+        <api-comparison.phase>verify</api-comparison.phase>
         <simulation.percent>100</simulation.percent>
         <servers>weld-5,openwebbeans-4,wildfly</servers>
         <test.quiet>false</test.quiet>
+      </properties>
+    </profile>
+    <!-- mvn verify -P compatibility: compares the API with that of the previous release -->
+    <profile>
+      <id>compatibility</id>
+      <properties>
+        <api-comparison.phase>verify</api-comparison.phase>
       </properties>
     </profile>
     <profile>
@@ -732,7 +768,6 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <japicmp.skip>true</japicmp.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -746,7 +781,6 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <japicmp.skip>true</japicmp.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>

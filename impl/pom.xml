@@ -350,7 +350,7 @@
             </goals>
             <configuration>
               <groups>nodes,processes</groups>
-              <argLine>@{test.agent} -Xmx${test.heap} -XX:+UseG1GC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+              <argLine>@{test.agent} -Xmx${test.heap} -XX:+UseG1GC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${test.options} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
             </configuration>
           </execution>
           <execution>
@@ -362,7 +362,7 @@
             </goals>
             <configuration>
               <groups>interleavings</groups>
-              <argLine>-Xmx${test.heap} ${test.jvm} -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util=ALL-UNNAMED -Dlincheck.logLevel=ERROR -Djunit.jupiter.execution.parallel.enabled=false -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+              <argLine>-Xmx${test.heap} ${test.jvm} ${test.options} -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util=ALL-UNNAMED -Dlincheck.logLevel=ERROR -Djunit.jupiter.execution.parallel.enabled=false -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
             </configuration>
           </execution>
         </executions>

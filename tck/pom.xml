@@ -242,7 +242,7 @@
             <configuration>
               <rules>
                 <evaluateBeanshell>
-                  <condition>if (!"${excludedGroups}".isEmpty()) print("[INFO] Left out: long simulations, proofs, most tests on nodes and processes, and servers. To run all: mvn verify -P all"); true</condition>
+                  <condition>if (!"${excludedGroups}".isEmpty()) print("[INFO] Left out: the API comparison, long simulations, proofs, most tests on nodes and processes, and servers. To run all: mvn verify -P all"); true</condition>
                 </evaluateBeanshell>
               </rules>
             </configuration>
@@ -274,6 +274,10 @@
                 <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
                 <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
                 <junit.jupiter.execution.parallel.config.fixed.max-pool-size>2</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+                <previous.commit>${previous.commit}</previous.commit>
+                <previous.jars>${previous.jars}</previous.jars>
+                <previous.maven>${maven.home}/bin/mvn</previous.maven>
+                <previous.repository>${settings.localRepository}</previous.repository>
               </systemPropertyVariables>
             </configuration>
           </execution>

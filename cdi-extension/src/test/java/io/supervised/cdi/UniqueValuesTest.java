@@ -593,15 +593,6 @@ class UniqueValuesTest {
 
   @Test
   void a_cluster_that_cannot_check_refuses_only_new_values() {
-    User user = start("a", User.class, "supervised.cluster.format-level=4")
-        .supervisor()
-        .entities(User.class)
-        .get("ann");
-    assertThatThrownBy(() -> user.mail("ann@")).hasMessageStartingWith("SUPV08273");
-    assertThat(user.visit()).isOne();
-    assertThat(user.email()).isNull();
-    stopOldest();
-
     // The other beans have units of work, for which this setting fails the deployment.
     Application node = Application.start(
         port, Map.of("supervised.partition", "available"), List.of(), Guest.class);

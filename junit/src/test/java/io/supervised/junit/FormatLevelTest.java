@@ -20,12 +20,14 @@ import org.junit.jupiter.api.Test;
     settings = {
       "supervised.call.deadline=1m",
       "supervised.segments=16",
-      "supervised.cluster.format-level=3"
+      "supervised.cluster.format-level=4"
     })
 class FormatLevelTest {
 
+  record Scans(int scans) {}
+
   @Test
-  void the_features_of_level_4_work_with_a_configured_level_of_3(TestCluster cluster) {
+  void the_features_of_level_5_work_with_a_configured_level_of_4(TestCluster cluster) {
     Child<Parcel> parcel = cluster.node(0).supervisor().entities(Parcel.class).child("early");
 
     CompletionStage<Integer> scanned =
@@ -33,7 +35,6 @@ class FormatLevelTest {
     parcel.run(Parcel::scan); // fires a durable event
 
     assertThat(scanned).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
-    assertThat(cluster.node(0).get(ClusterSupervisor.class).problems().affectedByKind())
-        .containsKey("format-level-low");
+    assertThat(cluster.node(0).supervisor().entities(Parcel.class).read("early", Scans.class)).contains(new Scans(1));
   }
 }

@@ -17,9 +17,7 @@ import java.util.stream.Stream;
 /** A {@link BuildNode} in a process of its own. */
 final class BuildProcess implements AutoCloseable {
 
-  private static final List<Path> PREVIOUS =
-      List.of(Path.of("src", "test", "previous-build"), Path.of("target", "previous-libraries"));
-  static final int PREVIOUS_LEVEL = 4;
+  static final int PREVIOUS_LEVEL = 5;
 
   /** The first port and the folder for the logs of the nodes of one cluster. */
   record Site(int port, Path logs) {}
@@ -77,7 +75,7 @@ final class BuildProcess implements AutoCloseable {
   /** The same, with a configured format level and further options for the JVM. */
   static BuildProcess ofThePreviousBuild(String node, Site site, int formatLevel, String... options)
       throws IOException {
-    return joined(new BuildProcess(node, previousClassPath(), site, formatLevel, options), site);
+    return joined(new BuildProcess(node, PreviousRelease.classPath(), site, formatLevel, options), site);
   }
 
   private static BuildProcess joined(BuildProcess started, Site site) {
@@ -87,31 +85,6 @@ final class BuildProcess implements AutoCloseable {
       throw new IllegalStateException("said " + first + " instead of ready; see " + site.logs());
     }
     return started;
-  }
-
-  /** This class path with the previous jars of the library and of Infinispan. */
-  private static String previousClassPath() throws IOException {
-    List<String> path = new ArrayList<>();
-    for (Path folder : PREVIOUS) {
-      try (Stream<Path> jars = Files.list(folder)) {
-        jars.filter(jar -> jar.toString().endsWith(".jar"))
-            .forEach(jar -> path.add(jar.toAbsolutePath().toString()));
-      }
-    }
-    Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !isOfTheLibrary(entry))
-        .forEach(path::add);
-    return String.join(File.pathSeparator, path);
-  }
-
-  /** As a jar of one of its modules, or as a folder with its classes. */
-  private static boolean isOfTheLibrary(String entry) {
-    Path path = Path.of(entry);
-    return path.getFileName()
-            .toString()
-            .matches("(supervised-(api|impl|cdi-extension|lock)|infinispan|protostream)-.*\\.jar")
-        || Stream.of("Supervisor.class", "engine", "cdi", "lock")
-            .anyMatch(name -> Files.exists(path.resolve("io/supervised").resolve(name)));
   }
 
   String name() {

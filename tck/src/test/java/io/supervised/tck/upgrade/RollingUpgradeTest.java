@@ -181,10 +181,10 @@ class RollingUpgradeTest {
       }
       assertThat(command(asked, "backup", logs.resolve("backup-" + asked).toString()))
           .contains("\"warnings\":[]")
-          .doesNotContain("\"consistency\":\"cluster\"");
+          .contains("\"consistency\":\"cluster\"");
     }
     assertThat(command(port + 1, "nodes"))
-        .containsOnlyOnce("\"commit\":\"")
+        .containsPattern("\"node\":\"old\"[^}]*\"commit\":\"" + PreviousRelease.COMMIT.substring(0, 8))
         .containsPattern("\"node\":\"new\"[^}]*\"commit\":\"" + BuildVersion.RUNNING.commit());
   }
 

@@ -1,4 +1,4 @@
-/** Two builds of the library side by side: the present one, and the previous one from its jars, which lie in {@code src/test/previous-build}. */
+/** Runs this version of the library beside the previous release, which is built from its commit. */
 @NullMarked
 package io.supervised.tck.upgrade;
 

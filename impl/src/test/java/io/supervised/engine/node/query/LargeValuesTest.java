@@ -130,9 +130,9 @@ class LargeValuesTest {
   }
 
   @Test
-  void holders_of_the_previous_format_level_send_large_values_in_portions_and_an_enum_in_parts() {
+  void holders_send_large_values_in_portions_and_order_them_by_an_enum() {
     try (QueryCluster cluster = new QueryCluster("large-values", options -> options)
-        .with(LargeValuesTest::smallCallsAtLevel4)) {
+        .with(LargeValuesTest::smallCalls)) {
       Entities<Letter> letters =
           cluster.start("a", Letter.class, self -> new Letter()).entities(Letter.class);
       IntStream.range(0, 48)
@@ -145,19 +145,10 @@ class LargeValuesTest {
     }
   }
 
-  private static Configuration smallCallsAtLevel4(Configuration usual) {
-    OwnershipOptions own = usual.ownership();
+  private static Configuration smallCalls(Configuration usual) {
     return usual
         .with(new CallOptions(
-            usual.calls().deadline(), usual.calls().outstanding(), 32_000, List.of()))
-        .with(new OwnershipOptions(
-            own.lease(),
-            own.quorum(),
-            own.trustsRefusals(),
-            own.available(),
-            own.tieBreaker(),
-            own.waitForSilent(),
-            4));
+            usual.calls().deadline(), usual.calls().outstanding(), 32_000, List.of()));
   }
 
   @Test
