@@ -78,7 +78,7 @@ final class AdminWiring {
     new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor::missingNodes, formats).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
-    new UnitRoutes(new ClusterUnits(operator, parts.formats)).addTo(routes);
+    new UnitRoutes(new ClusterUnits(operator)).addTo(routes);
     entities.addTo(routes);
     new EntityQueryRoute(configuration, plan.beans(), node.queries()).addTo(routes);
     LockRoutes.addTo(routes, locks);

@@ -43,9 +43,6 @@ record ScopedEntities<T>(
     implements Entities<T>, Serializable {
   private static final int PAGE_SIZE = 1_000;
 
-  /** The format level from which registrars answer reads. */
-  private static final int READ_LEVEL = 5;
-
   /** The same entities, whose operations go through an equivalent supervisor. */
   ScopedEntities<T> through(Supervisor equivalent) {
     return new ScopedEntities<>(type, entity, equivalent, scope, slot, deadline);
@@ -89,9 +86,6 @@ record ScopedEntities<T>(
     String name = scope.full(name(id));
     BlockingGuard.check("read");
     Node node = node();
-    if (!node.formats().allows(READ_LEVEL)) {
-      throw QueryLog.LOG.readNeedsLevel(name, node.formats().level());
-    }
     return node.tryRead(name)
         .or(() -> operationsOn(node).readState(name))
         .filter(found -> BeanNames.all(bean).contains(found.reply().detail()))

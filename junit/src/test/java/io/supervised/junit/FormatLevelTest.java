@@ -3,7 +3,6 @@ package io.supervised.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Child;
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.junit.DurableEventsTest.History;
 import io.supervised.junit.DurableEventsTest.Parcel;
 import java.time.Duration;
@@ -35,6 +34,7 @@ class FormatLevelTest {
     parcel.run(Parcel::scan); // fires a durable event
 
     assertThat(scanned).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
-    assertThat(cluster.node(0).supervisor().entities(Parcel.class).read("early", Scans.class)).contains(new Scans(1));
+    assertThat(cluster.node(0).supervisor().entities(Parcel.class).read("early", Scans.class))
+        .contains(new Scans(1));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Durability;
 import io.supervised.Keep;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.state.InstanceState;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateOwner;
@@ -65,17 +66,17 @@ class JacksonTreesTest {
   private final StateRules rules =
       StateRules.of(Wallet.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();
 
-  private static Codec codec(int level, AllowList allowed, ClassLoader loader) {
+  private static Codec codec(AllowList allowed, ClassLoader loader) {
     return new Codec(allowed, List.of(), loader, 1 << 20, References.NONE)
-        .with(() -> level, CallValues::new);
+        .with(() -> FormatGate.CURRENT, CallValues::new);
   }
 
-  private static Codec ofWallet(int level) {
-    return codec(level, AllowList.of(List.of(Wallet.class), List.of()), LOADER);
+  private static Codec ofWallet() {
+    return codec(AllowList.of(List.of(Wallet.class), List.of()), LOADER);
   }
 
-  private static Codec allowing(int level, String... patterns) {
-    return codec(level, AllowList.of(List.of(), List.of(patterns)), LOADER);
+  private static Codec allowing(String... patterns) {
+    return codec(AllowList.of(List.of(), List.of(patterns)), LOADER);
   }
 
   private static ObjectNode everyKindOfNode() {
@@ -105,15 +106,15 @@ class JacksonTreesTest {
     assertThat(((JsonNode) copy).get("scale").decimalValue()).isEqualTo(new BigDecimal("19.90"));
   }
 
-  private Snapshot save(ObjectNode tree, int level) throws Exception {
+  private Snapshot save(ObjectNode tree) throws Exception {
     Wallet wallet = new Wallet();
     wallet.details = tree;
-    return new InstanceState(rules).take(wallet, ofWallet(level));
+    return new InstanceState(rules).take(wallet, ofWallet());
   }
 
   private ObjectNode restore(Snapshot saved) throws Exception {
     Wallet wallet = new Wallet();
-    new InstanceState(rules).restore("wallet", wallet, saved, ofWallet(5));
+    new InstanceState(rules).restore("wallet", wallet, saved, ofWallet());
     return wallet.details;
   }
 
@@ -125,35 +126,22 @@ class JacksonTreesTest {
 
   @Test
   void a_tree_is_exact_in_a_state_in_its_json_and_in_a_call() throws Exception {
-    Snapshot saved = save(everyKindOfNode(), 5);
-    Codec codec = ofWallet(5);
+    Snapshot saved = save(everyKindOfNode());
+    Codec codec = ofWallet();
     assertExact(restore(saved));
     assertExact(restore(StateJson.parse(StateJson.show(saved, rules, codec), saved, rules, codec)));
-    assertExact(allowing(5).isolate(everyKindOfNode(), "argument"));
-    assertExact(allowing(5, PACKAGE).isolate(everyKindOfNode(), "argument"));
+    assertExact(allowing().isolate(everyKindOfNode(), "argument"));
+    assertExact(allowing(PACKAGE).isolate(everyKindOfNode(), "argument"));
   }
 
   @Test
   void java_serialization_keeps_a_tree_exact_or_refuses_it() {
-    Codec codec = allowing(5, PACKAGE, Envelope.class.getName());
+    Codec codec = allowing(PACKAGE, Envelope.class.getName());
     Envelope envelope = new Envelope();
     envelope.field = everyKindOfNode();
     assertExact(((Envelope) codec.isolate(envelope, "argument")).field);
     envelope.extra = everyKindOfNode();
     assertThatThrownBy(() -> codec.isolate(envelope, "argument")).hasMessageContaining("SUPV07306");
-  }
-
-  @Test
-  void level_4_writes_what_the_previous_release_reads_and_never_advises_the_proxy()
-      throws Exception {
-    ObjectNode tree = NODES.objectNode().put("count", 1);
-    Snapshot saved = save(tree, 4);
-    assertThat(new String(saved.bytes(), ISO_8859_1))
-        .contains("NodeSerialization")
-        .doesNotContain("builtin:");
-    assertThat(restore(saved)).isEqualTo(tree);
-    assertThatThrownBy(() -> allowing(4).isolate(tree, "argument"))
-        .hasMessageContaining("SUPV07306");
   }
 
   @Test
@@ -170,7 +158,7 @@ class JacksonTreesTest {
         .loadClass("org.relocated.jackson.databind.node.DecimalNode")
         .getMethod("valueOf", BigDecimal.class)
         .invoke(null, new BigDecimal("19.90"));
-    Codec codec = codec(5, AllowList.of(List.of(), List.of("org.relocated.**")), loader);
+    Codec codec = codec(AllowList.of(List.of(), List.of("org.relocated.**")), loader);
     assertThat(codec.isolate(number, "argument"))
         .hasSameClassAs(number)
         .isNotSameAs(number)

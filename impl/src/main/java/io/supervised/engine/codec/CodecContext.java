@@ -56,20 +56,18 @@ record CodecContext(
     return formats.allows(Adapters.LEVEL);
   }
 
-  /** The adapter of a class; null if there is none, or a member could not read what it writes. */
+  /** The adapter of a class; null if there is none, or if this context writes without adapters. */
   @Nullable
   Adapter writingAdapter(Class<?> type) {
-    Adapter adapter = adapters.of(type);
-    return adapter != null && formats.allows(adapters.levelOf(adapter)) ? adapter : null;
+    return adapts() ? adapters.of(type) : null;
   }
 
   /**
-   * Whether a class is refused as a serial proxy that changes values. Until its adapter can be used, an application that depends on the
-   * proxy keeps it, or its states could not be saved during the upgrade.
+   * Whether a class is refused as a serial proxy that changes values. A context without adapters accepts an allowed
+   * proxy, because the fingerprints of stored idempotency keys can depend on it.
    */
   boolean refusesAsLossy(Class<?> type) {
-    return Adapters.isLossyProxy(type)
-        && (formats.allows(Adapters.levelReplacing(type)) || !writable().allows(type));
+    return Adapters.isLossyProxy(type) && (adapts() || !writable().allows(type));
   }
 
   /** The classes that all members can read. */

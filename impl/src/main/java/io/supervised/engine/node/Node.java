@@ -6,7 +6,6 @@ import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.PlannedMove;
 import io.supervised.StartupException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.activation.LiveChild;
@@ -82,8 +81,8 @@ public final class Node {
   private Node(NodeWiring parts, StartProgress progress) {
     this.progress = progress;
     this.parts = parts;
-    this.queries = new QueryRunner(
-        parts.configuration, parts.segments, parts.registrars, parts.lookup, parts.formats);
+    this.queries =
+        new QueryRunner(parts.configuration, parts.segments, parts.registrars, parts.lookup);
     registerUniqueValues();
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
@@ -173,10 +172,6 @@ public final class Node {
 
   public QueryRunner queries() {
     return queries;
-  }
-
-  public FormatGate formats() {
-    return parts.formats;
   }
 
   /** As {@link SegmentHost#tryRead}. */

@@ -492,11 +492,9 @@ public final class NodeWiring {
   private void registerRollout(Map<Integer, List<DeclaredChild>> declared) {
     Executor internal = threads.internalCallbacks();
     ChildOperations own = new ChildOperations(operations, registrars, NodeWiring::noChild);
-    host.setRollout(
-        new ClusterRollout(loop::state, formats, configuration.placement(), own, internal));
+    host.setRollout(new ClusterRollout(loop::state, configuration.placement(), own, internal));
 
-    RolloutEnd end =
-        new RolloutEnd(loop::state, formats, configuration.placement(), own, host, internal);
+    RolloutEnd end = new RolloutEnd(loop::state, configuration.placement(), own, host, internal);
     lifecycle.everyBlocking(RolloutEnd.INTERVAL, () -> end.check(segments::childrenInGroups));
     BeanComparison beans = new BeanComparison(configuration.cluster().name());
     StrayChildMover strays =

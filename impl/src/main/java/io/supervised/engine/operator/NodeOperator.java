@@ -38,11 +38,11 @@ public interface NodeOperator {
   /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */
   CompletionStage<List<String>> saveStates();
 
-  /** Takes a step of the recording of this node's writes for a backup, if the node is in that epoch. From format level 5. */
+  /** Takes a step of the recording of this node's writes for a backup, if the node is in that epoch. */
   CompletionStage<RecordedWrites> recordWrites(
       UUID recording, String epoch, RecordedWrites.Step step);
 
-  /** Whether an observer of a durable event of this child runs on this node. From format level 5. */
+  /** Whether an observer of a durable event of this child runs on this node. */
   CompletionStage<Boolean> isObserving(String child);
 
   NodeFacts facts();
@@ -84,7 +84,7 @@ public interface NodeOperator {
   /** Retries or discards all parked deliveries of a child in one commit, and returns their number. */
   Optional<Integer> resolveParked(int segment, String child, boolean discard);
 
-  /** The oldest open units of work at the entities of this node: all, or those with that label. From format level 5, like the next two. */
+  /** The oldest open units of work at the entities of this node: all, or those with that label. */
   List<OpenUnit> units(String label);
 
   Optional<UnitDecision> unitDecision(int segment, String coordinator, UnitId unit);

@@ -1,7 +1,7 @@
 package io.supervised.engine.operator;
 
 /**
- * A member's reply to a step of the recording of its writes for a backup. Wire format, from format level 5.
+ * A member's reply to a step of the recording of its writes for a backup. Wire format.
  *
  * @param bytes a piece of a batch of writes, each a key and its entry; empty if there are none
  */

@@ -10,9 +10,6 @@ import java.util.UUID;
  */
 public final class DeletionMark {
 
-  /** The format level from which every holder recognizes a mark. */
-  public static final int LEVEL = 5;
-
   private DeletionMark() {}
 
   /** The mark for the entity that an operation has started. */

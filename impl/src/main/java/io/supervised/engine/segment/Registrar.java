@@ -51,7 +51,7 @@ public interface Registrar {
    */
   CompletionStage<Reply> find(String child);
 
-  /** As {@link #find}, with the last committed state of the child, once all members have that, as {@link Committed#encoded}. Needs format level 5. */
+  /** As {@link #find}, with the last committed state of the child, once all members have that, as {@link Committed#encoded}. */
   CompletionStage<byte[]> read(String child);
 
   /** Scans the entities whose names hash to this segment, and replies once all members have the states that it has read. */
@@ -59,7 +59,7 @@ public interface Registrar {
 
   /**
    * Drops some claims on unique values, takes all or none of some others, and replies once all members know. A conflict has the claims that prevent
-   * it as its detail, and the reply to a request without claims has all. Claims are passed as text. Needs format level 5.
+   * it as its detail, and the reply to a request without claims has all. Claims are passed as text.
    */
   CompletionStage<Reply> claim(String taken, String dropped);
 

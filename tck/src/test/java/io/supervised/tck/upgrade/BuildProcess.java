@@ -4,15 +4,10 @@ import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A {@link BuildNode} in a process of its own. */
 final class BuildProcess implements AutoCloseable {
@@ -75,7 +70,8 @@ final class BuildProcess implements AutoCloseable {
   /** The same, with a configured format level and further options for the JVM. */
   static BuildProcess ofThePreviousBuild(String node, Site site, int formatLevel, String... options)
       throws IOException {
-    return joined(new BuildProcess(node, PreviousRelease.classPath(), site, formatLevel, options), site);
+    return joined(
+        new BuildProcess(node, PreviousRelease.classPath(), site, formatLevel, options), site);
   }
 
   private static BuildProcess joined(BuildProcess started, Site site) {

@@ -22,7 +22,10 @@ final class PreviousRelease {
 
   /** Returns the folder of the jars. The script builds them only if they are missing. */
   private static synchronized Path build() {
-    Launcher.program("bash", ".ci/build-previous", "-Dmaven.repo.local=" + System.getProperty("previous.repository"))
+    Launcher.program(
+            "bash",
+            ".ci/build-previous",
+            "-Dmaven.repo.local=" + System.getProperty("previous.repository"))
         .in(CHECKOUT)
         .environment(Map.of("MVN", System.getProperty("previous.maven")))
         .runChecked();

@@ -1,8 +1,6 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.NoSuchChildException;
-import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.child.unit.UnitLog;
@@ -16,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Lists the open units of work of all nodes, and ends one in place of entities that cannot. Methods block; thread-safe. */
-public record ClusterUnits(ClusterOperator cluster, FormatGate formats) {
+public record ClusterUnits(ClusterOperator cluster) {
 
   /** One element for each unit and entity, the oldest first. */
   public record Listing(List<OpenUnit> open, List<String> silentNodes) {}
@@ -26,10 +24,6 @@ public record ClusterUnits(ClusterOperator cluster, FormatGate formats) {
 
   /** Lists the unit with that {@link UnitId#label}, or all if it is empty. */
   public Listing list(String label) {
-    if (!formats.allows(UnitFacts.LEVEL)) {
-      return new Listing(
-          List.of(), List.of()); // there is no unit yet, and a member may not know the question
-    }
     Map<String, List<OpenUnit>> answers = cluster.survey(node -> node.units(label));
     return new Listing(
         answers.values().stream()

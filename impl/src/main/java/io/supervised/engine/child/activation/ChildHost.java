@@ -101,7 +101,7 @@ public final class ChildHost {
     this.startedAt = clock.instant();
     this.stateCodec = stateCodec;
     this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
-    this.units = new NodeUnits(threads, () -> rollout.level());
+    this.units = new NodeUnits(threads);
     this.unitsInDoubt = new UnitsInDoubt(units);
     this.problems = new ChildProblems(deliveries::problems);
     this.jobs = new ScheduledJobs(

@@ -3,7 +3,6 @@ package io.supervised.engine.child.delivery;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Ledger;
-import io.supervised.engine.child.ledger.LifeFacts;
 import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Route;
@@ -47,16 +46,14 @@ final class ChildEvents {
 
   /** Records the number of an event that has entered the ledger. */
   Ledger counted(Ledger ledger, PendingMessage event) {
-    return node.storesLifeFacts()
-        ? ledger.withLife(ledger.life().withLastEvent(event.id().sequence()))
-        : ledger;
+    return ledger.withLife(ledger.life().withLastEvent(event.id().sequence()));
   }
 
   /** The entity's own termination. Its end is announced later, because the call may fire further events, and a failed message may cancel it. */
   Ledger terminatedByItself(Ledger ledger) {
-    return node.announcesEndOf(child.bean()) && node.storesLifeFacts() && !ledger.terminating()
+    return node.announcesEndOf(child.bean()) && !ledger.terminating()
         ? ledger.withTermination(true).withLife(ledger.life().owingEnd(true))
-        : termination(ledger, false).apply(ledger);
+        : ledger.withTermination(true);
   }
 
   /** The change that terminates a child with this ledger, and announces the end of an entity at once. */
@@ -90,7 +87,6 @@ final class ChildEvents {
   /** The ledger with which the successor of a terminating entity starts. */
   Ledger ofSuccessor(Ledger ledger) {
     Ledger next = owedEnd(ledger).apply(ledger).ofSuccessor();
-    LifeFacts life = node.storesLifeFacts() ? next.life().ofSuccessor() : next.life();
-    return next.withLife(life);
+    return next.withLife(next.life().ofSuccessor());
   }
 }

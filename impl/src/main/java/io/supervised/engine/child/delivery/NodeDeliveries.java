@@ -10,7 +10,6 @@ import io.supervised.engine.child.ledger.DeliveryClock;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
-import io.supervised.engine.child.ledger.LifeFacts;
 import io.supervised.engine.child.ledger.LossReport;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
@@ -96,7 +95,6 @@ public final class NodeDeliveries {
   private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
   private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
   private volatile ObjLongConsumer<String> reminders = (bean, lateMillis) -> {};
-  private volatile @Nullable Instant weakenedSince;
   private @Nullable Instant parkedSince;
 
   public NodeDeliveries(Collection<? extends HostedChild> children, Clock base, Codec codec) {
@@ -143,22 +141,6 @@ public final class NodeDeliveries {
   /** Whether the end of a child of this bean fires {@link EntityEnded}. */
   public boolean announcesEndOf(SupervisedBean bean) {
     return observesEnds && bean.entity().isPresent();
-  }
-
-  boolean storesLifeFacts() {
-    boolean allowed = rollout.allows(LifeFacts.LEVEL);
-    if (!allowed && weakenedSince == null) {
-      weakenedSince = clock.instant();
-    }
-    return allowed;
-  }
-
-  /** Listed only once a child has needed what the format level lacks, so that an application without durable events is not alarmed. */
-  private Optional<Problem> weakened() {
-    return Optional.ofNullable(weakenedSince)
-        .filter(any -> !rollout.allows(LifeFacts.LEVEL))
-        .map(since ->
-            new Problem("format-level-low", LedgerLog.LOG.levelTooLow(LifeFacts.LEVEL), 1, since));
   }
 
   public DurableObservers observers() {
@@ -332,7 +314,6 @@ public final class NodeDeliveries {
             droppedMessages.problem(),
             overflows.problem(),
             stranded.get(),
-            weakened(),
             evictedKeys.problem(),
             missingPages.problem())
         .flatMap(Optional::stream)

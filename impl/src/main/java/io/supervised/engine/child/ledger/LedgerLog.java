@@ -218,13 +218,6 @@ public interface LedgerLog extends BasicLogger {
               + " retried until the receiver is available and has capacity. See the child's page for the cause")
   String delayed(long count, String child);
 
-  @Message(
-      id = 7428,
-      value =
-          "Durable events and the deletion of entities have weaker guarantees, because the cluster is below format level %d."
-              + " Upgrade all nodes, and remove supervised.cluster.format-level from their configuration")
-  String levelTooLow(int level);
-
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 3524,

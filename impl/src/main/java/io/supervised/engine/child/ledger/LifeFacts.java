@@ -9,9 +9,6 @@ package io.supervised.engine.child.ledger;
  */
 public record LifeFacts(long lastEvent, int successions, boolean owesEnd) {
 
-  /** The format level from which a ledger may have such facts. */
-  public static final int LEVEL = 5;
-
   public static final LifeFacts NONE = new LifeFacts(0, 0, false);
 
   public LifeFacts withLastEvent(long number) {

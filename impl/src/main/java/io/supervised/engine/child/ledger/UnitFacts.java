@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record UnitFacts(@Nullable Intent intent, List<Decision> decisions) {
 
-  /** The format level from which a ledger may have such facts. */
-  public static final int LEVEL = 5;
-
   public static final UnitFacts NONE = new UnitFacts(null, List.of());
 
   /**

@@ -1,7 +1,6 @@
 package io.supervised.engine.child.state;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.OtherReleaseException;
 import java.util.List;
 import java.util.UUID;
@@ -13,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Informs an activation about the releases of the other members, and passes children to them. A {@code caller} is the incarnation of
  * the calling node, or null for a stored value, which any release may have written. Thread-safe.
  */
-public interface Rollout extends FormatGate {
+public interface Rollout {
   /** For a node that knows no other members. */
-  Rollout NONE = () -> BASELINE;
+  Rollout NONE = new Rollout() {};
 
   /** How this node falls short of what a child has received. */
   enum Gap {

@@ -18,9 +18,6 @@ import java.util.stream.Collectors;
  */
 public record Claim(int slot, String owner, UnitId attempt) {
 
-  /** The format level from which registrars hold claims. */
-  public static final int LEVEL = 5;
-
   /** The name under which a segment stores its claims. No child can have it. */
   public static final String RECORD = "\u0005claims";
 

@@ -33,12 +33,6 @@ public interface UniqueLog extends BasicLogger {
   NotExecutedException otherRelease(String field);
 
   @Message(
-      id = 8273,
-      value =
-          "A change of the unique field '%s' needs format level %d, but the cluster is at level %d. Finish the rolling upgrade, and remove supervised.cluster.format-level")
-  NotExecutedException needsLevel(String field, int needed, int level);
-
-  @Message(
       id = 8274,
       value =
           "The unique field '%s' needs a single owner for each entity, which supervised.partition=available does not guarantee. Remove that setting")

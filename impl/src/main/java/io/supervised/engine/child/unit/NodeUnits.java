@@ -4,10 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.executor.ChildThreads;
-import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.child.unique.ClaimCluster;
@@ -50,7 +48,6 @@ public final class NodeUnits {
   public record Counts(long commits, long aborts, long conflicts) {}
 
   private final ChildThreads threads;
-  private final FormatGate formats;
   private final Set<ChildUnits> busy = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean sweeping = new AtomicBoolean();
   private final LongAdder commits = new LongAdder();
@@ -61,9 +58,8 @@ public final class NodeUnits {
   private volatile boolean severalOwners;
   private volatile long commitsAtSweep;
 
-  public NodeUnits(ChildThreads threads, FormatGate formats) {
+  public NodeUnits(ChildThreads threads) {
     this.threads = threads;
-    this.formats = formats;
   }
 
   /** Called before any child starts. */
@@ -94,8 +90,6 @@ public final class NodeUnits {
   void checkAvailable() {
     if (severalOwners) {
       throw new IllegalStateException(UnitLog.LOG.needsSingleOwner());
-    } else if (!formats.allows(UnitFacts.LEVEL)) {
-      throw UnitLog.LOG.needsLevel(UnitFacts.LEVEL, formats.level());
     }
   }
 

@@ -71,12 +71,6 @@ public interface UnitLog extends BasicLogger {
   IllegalStateException foreignTransaction(String entity);
 
   @Message(
-      id = 8208,
-      value =
-          "Units of work need format level %d, but the cluster is at level %d. Finish the rolling upgrade, and remove supervised.cluster.format-level")
-  NotExecutedException needsLevel(int needed, int level);
-
-  @Message(
       id = 8209,
       value =
           "Units of work need a single owner for each entity, which supervised.partition=available does not guarantee. Remove that setting")

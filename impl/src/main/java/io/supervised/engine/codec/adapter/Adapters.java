@@ -20,9 +20,6 @@ public final class Adapters {
   /** The format level from which values are written through adapters, own serial proxies, and the surrogates of plain objects. */
   public static final int LEVEL = 4;
 
-  /** The format level from which the trees of Jackson 3, and of a relocated Jackson, are written through their adapter. */
-  private static final int OTHER_JACKSON_LEVEL = 5;
-
   private final Map<Class<?>, Adapter> application;
   private final ClassLoader loader;
 
@@ -88,16 +85,12 @@ public final class Adapters {
     return value instanceof Set<?> set ? set.size() : 0;
   }
 
-  /** The format level from which all members can read what an adapter writes. */
-  public int levelOf(Adapter adapter) {
+  /** Format level 4 stored the trees of Jackson 3, and of a relocated Jackson, as their serial proxy. */
+  private boolean hasStoredProxies(Adapter adapter) {
     String type = adapter.type().getName();
-    return type.endsWith(JacksonNodes.TYPE) && !adapter.equals(application.get(adapter.type()))
-        ? levelOfJackson(type)
-        : LEVEL;
-  }
-
-  private static int levelOfJackson(String type) {
-    return type.equals(JacksonNodes.JACKSON_2) ? LEVEL : OTHER_JACKSON_LEVEL;
+    return type.endsWith(JacksonNodes.TYPE)
+        && !type.equals(JacksonNodes.JACKSON_2)
+        && !adapter.equals(application.get(adapter.type()));
   }
 
   /**
@@ -106,19 +99,13 @@ public final class Adapters {
    */
   public boolean replacesProxyOf(Class<?> type) {
     Adapter adapter = of(type);
-    return (adapter != null && levelOf(adapter) == LEVEL)
+    return (adapter != null && !hasStoredProxies(adapter))
         || type.getPackageName().equals(ProtobufMessages.PACKAGE);
   }
 
   /** Whether a class is the serial proxy of an adapted class, and does not restore it exactly. */
   public static boolean isLossyProxy(Class<?> type) {
     return type.getName().endsWith(JacksonNodes.SERIAL_PROXY);
-  }
-
-  /** The format level from which an adapter takes the place of such a proxy. */
-  public static int levelReplacing(Class<?> lossyProxy) {
-    return levelOfJackson(
-        lossyProxy.getName().replace(JacksonNodes.SERIAL_PROXY, JacksonNodes.TYPE));
   }
 
   /** The adapter of a concrete class does not apply to a subclass, whose own content it would drop. */

@@ -26,14 +26,13 @@ public record Condition(int field, List<Range> ranges) {
   }
 
   /**
-   * A range of {@linkplain IndexKeys#uncut uncut} keys. Its bounds begin with {@link IndexKeys#END}, so that it includes no ordinary key. It needs
-   * holders of {@link Selection#LEVEL}.
+   * A range of {@linkplain IndexKeys#uncut uncut} keys. Its bounds begin with {@link IndexKeys#END}, so that it includes no ordinary key.
    */
   public static Condition uncut(int field, String from, String to) {
     return new Condition(field, List.of(new Range(IndexKeys.END + from, IndexKeys.END + to)));
   }
 
-  public boolean isUncut() {
+  private boolean isUncut() {
     return ranges.size() == 1 && ranges.get(0).from().startsWith(IndexKeys.END);
   }
 

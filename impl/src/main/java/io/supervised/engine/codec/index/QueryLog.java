@@ -43,12 +43,6 @@ public interface QueryLog extends BasicLogger {
   StateUnavailableException unreadableView(String child, String reason);
 
   @Message(
-      id = 7754,
-      value =
-          "Cannot read '%s' without a call, because the cluster has format level %d. Upgrade all nodes, and remove supervised.cluster.format-level from their configuration")
-  NotExecutedException readNeedsLevel(String child, int level);
-
-  @Message(
       id = 7700,
       value =
           "Entity type '%s' has no indexed field '%s'. Use one of %s, or add @Indexed to the field")

@@ -26,9 +26,6 @@ public record Selection(
     List<Integer> columns,
     Window window) {
 
-  /** The format level from which a holder orders several constants of an enum, and compares {@linkplain Condition#uncut uncut} keys. */
-  public static final int LEVEL = 5;
-
   /** Takes the place of a field in the order by id alone. */
   public static final int BY_ID = -1;
 

@@ -95,8 +95,7 @@ public interface CodecMessages {
       id = 7306,
       value =
           "%s cannot be serialized: Java serialization would write a JSON tree as %s, which changes its numbers."
-              + " Hold the tree in a field that is not transient, or outside a class with its own serial form."
-              + " A tree of Jackson 3 also needs format level 5: complete the upgrade of all nodes")
+              + " Hold the tree in a field that is not transient, or outside a class with its own serial form")
   SerializationException lossyProxy(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 
   @Message(

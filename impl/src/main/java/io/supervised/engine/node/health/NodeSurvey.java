@@ -5,7 +5,6 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.segment.RegistrarNames;
@@ -26,8 +25,6 @@ public record NodeSurvey(Supplier<State> state, CallRouter router) {
   /** A node that hangs must not hold up a report. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private static final int LEVEL_OF_IS_OBSERVING = 5;
-
   private static final StubClass<NodeOperator> STUB = StubClass.of(NodeOperator.class);
 
   /**
@@ -45,13 +42,11 @@ public record NodeSurvey(Supplier<State> state, CallRouter router) {
         .handle((all, someSilent) -> new TreeMap<>(answers));
   }
 
-  /** Completes with whether another member runs an observer for a child, or has not denied it. Members of an earlier release cannot be asked. */
+  /** Completes with whether another member runs an observer for a child, or has not denied it. */
   public CompletionStage<Boolean> mayBeObserving(String child) {
-    return state.get().members().stream()
-        .filter(member ->
-            !member.name().equals(self()) && FormatLevels.of(member) >= LEVEL_OF_IS_OBSERVING)
+    return others().stream()
         .map(member -> ask(
-                member.name(), TIMEOUT, node -> node.call(operator -> operator.isObserving(child)))
+                member, TIMEOUT, node -> node.call(operator -> operator.isObserving(child)))
             .exceptionally(silent -> true))
         .reduce(
             CompletableFuture.completedFuture(false),

@@ -52,8 +52,6 @@ public final class ClusterClaims implements ClaimCluster {
   public void checkAvailable(String field) {
     if (queries.configuration().ownership().available()) {
       throw UniqueLog.LOG.needsSingleOwner(field);
-    } else if (!queries.formats().allows(Claim.LEVEL)) {
-      throw UniqueLog.LOG.needsLevel(field, Claim.LEVEL, queries.formats().level());
     }
   }
 
@@ -118,9 +116,7 @@ public final class ClusterClaims implements ClaimCluster {
 
   /** Drops the claims that failures have left behind. Blocks. */
   void dropAbandoned() {
-    for (int segment = 0;
-        segment < segments() && queries.formats().allows(Claim.LEVEL);
-        segment++) {
+    for (int segment = 0; segment < segments(); segment++) {
       for (Claim claim : Waits.join(send(segment, "", "", deadline()))) {
         var unused = releaseIfEnded(claim);
       }

@@ -57,7 +57,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   /** The reply to a removal if the owner has a newer entry. */
   private static final int SUPERSEDED = 7;
 
-  /** An entry that is followed by the state of its child; from format level 5. */
+  /** An entry that is followed by the state of its child. */
   private static final int WITH_STATE = 8;
 
   /** This node's entries in the data grid. Thread-safe; no method blocks. */

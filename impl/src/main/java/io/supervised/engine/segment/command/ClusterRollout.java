@@ -1,9 +1,7 @@
 package io.supervised.engine.segment.command;
 
-import io.supervised.Constraint;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.Rollout;
@@ -41,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterRollout implements Rollout {
 
   private final Supplier<State> state;
-  private final FormatGate formats;
   private final PlacementOptions placement;
   private final ReleaseMoves moves;
   private final Executor executor;
@@ -69,12 +66,10 @@ public final class ClusterRollout implements Rollout {
 
   public ClusterRollout(
       Supplier<State> state,
-      FormatGate formats,
       PlacementOptions placement,
       ChildOperations operations,
       Executor executor) {
     this.state = state;
-    this.formats = formats;
     this.placement = placement;
     this.moves = new ReleaseMoves(operations);
     this.executor = executor;
@@ -88,11 +83,6 @@ public final class ClusterRollout implements Rollout {
         .ifPresent(
             rules -> labels.add(new StateLabel(name, rules.version(), rules.fingerprint()))));
     return placement.with(byName.keySet()).announcing(labels);
-  }
-
-  @Override
-  public int level() {
-    return formats.level();
   }
 
   @Override
@@ -255,7 +245,7 @@ public final class ClusterRollout implements Rollout {
       List<Member> targets = members
           .filter(member -> stateVersion(member) >= stateVersion(now.self()))
           .toList();
-      if (targets.isEmpty() || !allows(ReleaseVisit.LEVEL) || known.boundChildren.contains(child)) {
+      if (targets.isEmpty() || known.boundChildren.contains(child)) {
         return;
       }
       String first = Releases.of(targets.get(0));
@@ -328,20 +318,15 @@ public final class ClusterRollout implements Rollout {
               .isPresent());
     }
 
-    /** Below the level of visits, only a child with a state moves, by the label of that state. */
     private void move(Member target, String constraint) {
       String release = Releases.of(target);
       Set<String> visited = visited(constraint);
       visited.add(release);
       ReleaseVisit visit =
           new ReleaseVisit(ranks.indexOf(release), visited, ReleaseVisit.formerOf(constraint));
-      boolean visits = allows(ReleaseVisit.LEVEL);
-      Constraint group =
-          visits ? visit.group() : StateLabel.of(target, bean).orElseThrow().constraint();
-      String text = visits ? visit.text() : ConstraintText.of(group);
       if (moving.add(child)) {
         var unused = CompletableFuture.completedFuture(child)
-            .thenComposeAsync(name -> moves.move(name, group, text), executor)
+            .thenComposeAsync(name -> moves.move(name, visit.group(), visit.text()), executor)
             .whenComplete((reply, failure) -> {
               if (failure != null) {
                 moveFailed(release, ChildOperations.reason(failure));

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.command;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
@@ -46,7 +45,6 @@ public final class RolloutEnd {
   private static final Duration LONG_CALL = Duration.ofSeconds(1);
 
   private final Supplier<State> state;
-  private final FormatGate formats;
   private final PlacementOptions placement;
   private final ReleaseMoves moves;
   private final ChildHost host;
@@ -59,13 +57,11 @@ public final class RolloutEnd {
 
   public RolloutEnd(
       Supplier<State> state,
-      FormatGate formats,
       PlacementOptions placement,
       ChildOperations operations,
       ChildHost host,
       Executor executor) {
     this.state = state;
-    this.formats = formats;
     this.placement = placement;
     this.moves = new ReleaseMoves(operations);
     this.host = host;
@@ -89,7 +85,7 @@ public final class RolloutEnd {
     State now = state.get();
     quiet = now.hasQuorum() && members.equals(now.members()) ? quiet + 1 : 0;
     members = now.members();
-    if (quiet < QUIET_CHECKS || !formats.allows(ReleaseVisit.LEVEL) || !hasOneRelease()) {
+    if (quiet < QUIET_CHECKS || !hasOneRelease()) {
       displaced.clear();
     } else if (displaced.isEmpty()
         && inFlight.availablePermits() == MAX_IN_FLIGHT

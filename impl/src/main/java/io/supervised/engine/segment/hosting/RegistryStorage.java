@@ -17,7 +17,6 @@ import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
-import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -461,7 +460,7 @@ final class RegistryStorage implements SegmentStorage {
 
   @Override
   public boolean mayDeleteAtOnce(String child, UUID startId) {
-    return children.rollout().allows(DeletionMark.LEVEL) && states.leavesNothing(child, startId);
+    return states.leavesNothing(child, startId);
   }
 
   @Override

@@ -21,9 +21,6 @@ import java.util.stream.Collectors;
  */
 public record ReleaseVisit(int rank, Set<String> visited, String former) {
 
-  /** The format level from which all members place the groups of visits. */
-  public static final int LEVEL = 5;
-
   private static final String RANK = "supervised.rank:";
 
   /** The visit that a stored constraint describes, if any. */

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class Releases {
 
-  /** The release of a node of 0.1.0-M5, which announces none. */
+  /** Stands for the release of a node that announces none, or that is no longer a member. */
   public static final String UNKNOWN = "unknown";
 
   static final String PREFIX = "supervised.release:";

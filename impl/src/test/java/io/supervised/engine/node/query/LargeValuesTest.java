@@ -12,7 +12,6 @@ import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.Store;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -131,8 +130,8 @@ class LargeValuesTest {
 
   @Test
   void holders_send_large_values_in_portions_and_order_them_by_an_enum() {
-    try (QueryCluster cluster = new QueryCluster("large-values", options -> options)
-        .with(LargeValuesTest::smallCalls)) {
+    try (QueryCluster cluster =
+        new QueryCluster("large-values", options -> options).with(LargeValuesTest::smallCalls)) {
       Entities<Letter> letters =
           cluster.start("a", Letter.class, self -> new Letter()).entities(Letter.class);
       IntStream.range(0, 48)
@@ -146,9 +145,8 @@ class LargeValuesTest {
   }
 
   private static Configuration smallCalls(Configuration usual) {
-    return usual
-        .with(new CallOptions(
-            usual.calls().deadline(), usual.calls().outstanding(), 32_000, List.of()));
+    return usual.with(
+        new CallOptions(usual.calls().deadline(), usual.calls().outstanding(), 32_000, List.of()));
   }
 
   @Test
