@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,10 +60,29 @@ public final class TransactionRunner {
     });
   }
 
-  /** As {@link #within}, without the round trips that set the isolation level and the idle limit, and look for the table. */
+  /**
+   * As {@link #within}, without the round trips that set the idle limit and look for the table. The pool's isolation
+   * level stays if its reads neither see uncommitted rows nor block writes.
+   */
   public <V> V withoutSetup(Duration timeout, Work<V> work) throws Exception {
     return inAnyMode(timeout, connection -> {
       connection.setAutoCommit(false);
+      return work.on(connection);
+    });
+  }
+
+  /**
+   * As {@link #withoutSetup}, for a read of many rows. If it were serializable, PostgreSQL could abort it or the
+   * transactions that write meanwhile.
+   */
+  public <V> V scanning(Duration timeout, Work<V> work) throws Exception {
+    return withoutSetup(timeout, connection -> {
+      if (Dialect.of(connection) == Dialect.POSTGRESQL) {
+        rollBack(connection);
+        try (Statement statement = connection.createStatement()) {
+          statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        }
+      }
       return work.on(connection);
     });
   }
@@ -73,10 +94,13 @@ public final class TransactionRunner {
       try (Connection connection = dataSource.get().getConnection()) {
         connecting.remove(cancellation);
         boolean autoCommit = connection.getAutoCommit();
+        OptionalInt replacedLevel = OptionalInt.empty();
         try {
-          return work.on(cancellation.track(connection));
+          Connection tracked = cancellation.track(connection);
+          replacedLevel = replaceUnsuitableLevel(tracked);
+          return work.on(tracked);
         } finally {
-          resetConnection(connection, autoCommit);
+          resetConnection(connection, autoCommit, replacedLevel);
           cancellation.release();
         }
       }
@@ -98,10 +122,43 @@ public final class TransactionRunner {
     return connecting.isEmpty() ? Optional.empty() : Optional.of(NO_CONNECTION);
   }
 
-  private static void resetConnection(Connection connection, boolean autoCommit) {
+  /**
+   * Sets READ COMMITTED if reads at the pool's level would see uncommitted rows or block writes, and returns the level
+   * that it has replaced. PostgreSQL has no such level.
+   */
+  private static OptionalInt replaceUnsuitableLevel(Connection connection) throws SQLException {
+    Dialect dialect = Dialect.of(connection);
+    if (dialect == Dialect.POSTGRESQL) {
+      return OptionalInt.empty();
+    }
+    int level = connection.getTransactionIsolation();
+    boolean unsuitable = switch (level) {
+      case Connection.TRANSACTION_READ_UNCOMMITTED, Connection.TRANSACTION_SERIALIZABLE -> true;
+      case Connection.TRANSACTION_REPEATABLE_READ ->
+        dialect == Dialect.SQLSERVER || dialect == Dialect.STANDARD;
+      default -> false;
+    };
+    if (!unsuitable) {
+      return OptionalInt.empty();
+    }
+    rollBack(connection);
+    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    return OptionalInt.of(level);
+  }
+
+  /** A level cannot change within a transaction, and even the pool's validation query may have begun one. */
+  private static void rollBack(Connection connection) throws SQLException {
+    if (!connection.getAutoCommit()) {
+      connection.rollback();
+    }
+  }
+
+  private static void resetConnection(
+      Connection connection, boolean autoCommit, OptionalInt level) {
     try {
-      if (!connection.getAutoCommit()) {
-        connection.rollback();
+      rollBack(connection);
+      if (level.isPresent()) {
+        connection.setTransactionIsolation(level.getAsInt());
       }
       connection.setAutoCommit(autoCommit);
     } catch (SQLException broken) {

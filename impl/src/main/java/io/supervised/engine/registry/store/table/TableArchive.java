@@ -156,10 +156,10 @@ final class TableArchive implements EntryArchive {
   public void forEach(LongConsumer count, BiConsumer<String, byte[]> action) {
     read(List.of());
     try {
-      long rows = transactions.withoutSetup(
+      long rows = transactions.scanning(
           TableBackend.READ_TIMEOUT, connection -> table.count(connection, ""));
       count.accept(rows);
-      transactions.withoutSetup(
+      transactions.scanning(
           TableBackend.READ_TIMEOUT.plus(TableBackend.PER_ROW.multipliedBy(rows)), connection -> {
             table.read(connection, "", action);
             return true;

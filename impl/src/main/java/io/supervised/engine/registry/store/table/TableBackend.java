@@ -243,8 +243,8 @@ public final class TableBackend implements StoreBackend {
   private void read(boolean onlyResident, BiConsumer<String, byte[]> action) throws Exception {
     String condition = onlyResident ? " AND status = " + RowIndex.RESIDENT : "";
     long rows =
-        transactions.withoutSetup(READ_TIMEOUT, connection -> table.count(connection, condition));
-    transactions.withoutSetup(READ_TIMEOUT.plus(PER_ROW.multipliedBy(rows)), connection -> {
+        transactions.scanning(READ_TIMEOUT, connection -> table.count(connection, condition));
+    transactions.scanning(READ_TIMEOUT.plus(PER_ROW.multipliedBy(rows)), connection -> {
       if (onlyResident) {
         TableArchive.readResident(table, connection, action);
       } else {
