@@ -13,21 +13,30 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.QuorumLostException;
 import io.supervised.Supervisor;
 import io.supervised.Token;
+import io.supervised.TransactionalState;
 import io.supervised.engine.admin.backup.BackupContext;
+import io.supervised.engine.admin.backup.ClusterBackup;
 import io.supervised.engine.admin.backup.ClusterRestore;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.testing.BackupCluster;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -179,6 +188,47 @@ class BackupTest {
     command(node, 0, "restore", file, "--replace");
     assertCounts(node, 0);
     assertThat(add(node, "cart-new", 0)).isEqualTo(7);
+  }
+
+  @TransactionalState
+  static class Booking extends BackupCluster.Counter {}
+
+  @Test
+  void an_application_with_transactional_state_is_referred_to_its_database() {
+    Path file = directory.resolve("backup");
+    assertThat(command(source.start("a"), 0, "backup", file)).doesNotContain("SUPV0148");
+    try (TestNodes nodes = new TestNodes("backup-rows")) {
+      ClusterSupervisor node = nodes.start(
+          nodes
+              .configuration()
+              .with(new AdminOptions(
+                  TestPorts.draw(), "127.0.0.1", Optional.of(BackupCluster.TOKEN), false))
+              .named("a"),
+          new SupervisedBean(
+              "booking", Booking.class, 1, false, false, InstanceFactory.of(Booking::new)));
+
+      assertThat(command(node, 0, "backup", file, "--overwrite")).contains("SUPV01483", "booking");
+      assertThat(command(node, 0, "restore", file)).contains("SUPV01484", "booking");
+    }
+  }
+
+  @Test
+  void a_backup_warns_of_a_restore_that_began_and_ended_meanwhile() throws IOException {
+    ClusterSupervisor node = source.start("a");
+    Path file = directory.resolve("backup");
+    command(node, 0, "backup", file);
+    AtomicBoolean restored = new AtomicBoolean();
+
+    ClusterBackup backup = ClusterBackup.prepare(context(node), percent -> {
+      if (percent > 0 && !restored.getAndSet(true)) {
+        command(node, 0, "restore", file);
+      }
+    });
+    try (OutputStream out = Files.newOutputStream(file)) {
+      backup.writeTo(out);
+    }
+
+    assertThat(command(node, 0, "verify", file)).contains("SUPV01489");
   }
 
   @Test

@@ -27,6 +27,10 @@ public final class BackupRoutes {
         Permission.READ,
         request ->
             progress(backups.values().stream().mapToInt(percent -> percent).min()));
+    routes.get(
+        "/api/backup/notes",
+        Permission.READ,
+        request -> Response.of(Map.of("notes", Warning.of(ClusterBackup.notes(node)))));
     routes.post(
         "/api/restore",
         request -> result(restores.restore(request.body(), request.isSet("replace"))),
@@ -55,9 +59,12 @@ public final class BackupRoutes {
   }
 
   private static Response result(RestoreResult result) {
-    record Result(long restored, long skipped, List<Warning> warnings) {}
-    return Response.of(
-        new Result(result.restored(), result.skipped(), Warning.of(result.warnings())));
+    record Result(long restored, long skipped, List<Warning> warnings, List<Warning> notes) {}
+    return Response.of(new Result(
+        result.restored(),
+        result.skipped(),
+        Warning.of(result.warnings()),
+        Warning.of(result.notes())));
   }
 
   private static Response progress(OptionalInt percent) {

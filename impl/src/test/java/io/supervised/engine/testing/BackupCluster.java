@@ -114,11 +114,15 @@ public final class BackupCluster implements AutoCloseable {
 
   /** Runs a command against a node, asserts its exit code, and returns its output. */
   public static String command(ClusterSupervisor node, int exitCode, Object... words) {
+    return commandAt(node.adminUrl().orElseThrow().toString(), exitCode, words);
+  }
+
+  /** As {@link #command}, against an admin URL. */
+  public static String commandAt(String url, int exitCode, Object... words) {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(output, true, UTF_8);
     String[] arguments = Stream.concat(
-            Stream.of(words).map(String::valueOf),
-            Stream.of("--url=" + node.adminUrl().orElseThrow(), "--token=" + TOKEN))
+            Stream.of(words).map(String::valueOf), Stream.of("--url=" + url, "--token=" + TOKEN))
         .toArray(String[]::new);
     assertThat(CommandRunner.run(false, stream, stream, arguments))
         .as(() -> output.toString(UTF_8))

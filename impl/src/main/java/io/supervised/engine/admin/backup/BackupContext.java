@@ -2,6 +2,7 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Waits;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.health.NodeSurvey;
@@ -51,6 +52,16 @@ public record BackupContext(
 
   RegistryLookup lookup() {
     return new RegistryLookup(registry, names::homeOf);
+  }
+
+  /** The names of this node's beans with {@code @TransactionalState}, if it has any. */
+  Optional<List<String>> transactionalBeans() {
+    List<String> beans = names.beans().stream()
+        .filter(SupervisedBean::hasTransactionalState)
+        .map(SupervisedBean::name)
+        .sorted()
+        .toList();
+    return beans.isEmpty() ? Optional.empty() : Optional.of(beans);
   }
 
   /** Returns the protocol state if this node's replica has every acknowledged write. */

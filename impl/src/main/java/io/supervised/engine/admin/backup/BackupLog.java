@@ -3,7 +3,9 @@ package io.supervised.engine.admin.backup;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import java.lang.invoke.MethodHandles;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.LogMessage;
@@ -12,14 +14,15 @@ import org.jboss.logging.annotations.MessageLogger;
 
 /** Messages about backup and restore. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
-interface BackupLog extends BasicLogger {
+public interface BackupLog extends BasicLogger {
 
   BackupLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), BackupLog.class, "io.supervised.backup");
 
   @Message(
       id = 1450,
-      value = "The file is not a backup. Specify a file that the command 'backup' wrote")
+      value =
+          "The file is not a backup. Specify a file that the command 'backup' wrote, and unpack or decrypt it first if necessary")
   IllegalArgumentException notABackup();
 
   @Message(
@@ -69,7 +72,7 @@ interface BackupLog extends BasicLogger {
   @Message(
       id = 1460,
       value =
-          "A restore is running or was interrupted, so children may be missing. If it was interrupted, run 'restore' again with the same file")
+          "A restore is running or was interrupted, so children may be missing. If it was interrupted, run 'restore' again with the same file and options")
   String incompleteRestore();
 
   @Message(
@@ -139,6 +142,42 @@ interface BackupLog extends BasicLogger {
       value =
           "The record at byte %d of the backup has %d bytes, but supervised.call.max-bytes is %d. Raise it on all nodes")
   NotExecutedException recordTooLarge(long offset, int bytes, int limit);
+
+  @Message(
+      id = 1480,
+      value =
+          "The backup has warnings, so '%s' was left unchanged, and the backup is in '%s'. Remove their cause and take a new backup, or rename that file if you accept them")
+  String keptAside(Path file, Path aside);
+
+  @Message(
+      id = 1481,
+      value =
+          "The connection to the node was lost during the restore: %s. If the node still runs, the restore may continue; its log reports the end. Otherwise run the same command again, against any node")
+  String connectionLost(String reason);
+
+  @Message(
+      id = 1482,
+      value =
+          "The file is compressed with gzip. Unpack it first, or pipe it from zcat and specify /dev/stdin")
+  IllegalArgumentException compressed();
+
+  @Message(
+      id = 1483,
+      value =
+          "The backup does not include the application's own rows, which the beans %s commit with their @TransactionalState. Use the backup of the database instead, such as pg_dump, which has both as of one moment")
+  String rowsNotSaved(List<String> beans);
+
+  @Message(
+      id = 1484,
+      value =
+          "The backup did not include the application's own rows, so they may now disagree with the @TransactionalState of the beans %s. Restore a backup of the database instead, such as one of pg_dump, which has both as of one moment")
+  String rowsNotRestored(List<String> beans);
+
+  @Message(
+      id = 1489,
+      value =
+          "A restore ran during the backup, so children may be missing or of different moments. Take a new backup")
+  String restoredMeanwhile();
 
   @Message(
       id = 7200,

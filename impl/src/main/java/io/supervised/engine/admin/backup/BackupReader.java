@@ -15,6 +15,7 @@ import java.util.zip.CRC32C;
 public final class BackupReader {
 
   private static final int PREFIX_BYTES = 1 + Integer.BYTES;
+  private static final short GZIP_MAGIC = 0x1F8B;
 
   /** The trailer has a warning for each child that could not be saved, so it may exceed a low limit for children. */
   private static final int MIN_TRAILER_LIMIT = 8 << 20;
@@ -56,7 +57,10 @@ public final class BackupReader {
 
   private void readSignature() throws IOException {
     byte[] magic = file.readNBytes(Long.BYTES);
-    if (magic.length < Long.BYTES || ByteBuffer.wrap(magic).getLong() != BackupWriter.MAGIC) {
+    if (magic.length >= Short.BYTES && ByteBuffer.wrap(magic).getShort() == GZIP_MAGIC) {
+      throw BackupLog.LOG.compressed();
+    } else if (magic.length < Long.BYTES
+        || ByteBuffer.wrap(magic).getLong() != BackupWriter.MAGIC) {
       throw BackupLog.LOG.notABackup();
     }
     int format = file.readInt();

@@ -7,6 +7,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,6 +32,7 @@ public final class ClusterBackup {
   private final IntConsumer progress;
   private final NodeId incarnation;
   private final BackupHeader header;
+  private final Optional<RestoreMarker> lastRestore;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final RegistryImage image;
 
@@ -38,6 +40,7 @@ public final class ClusterBackup {
     this.node = node;
     this.progress = progress;
     this.incarnation = node.requireQuorum().self().id();
+    this.lastRestore = RestoreMarker.in(node.registry());
     this.header =
         new BackupHeader(UUID.randomUUID(), node.cluster(), Instant.now(), node.segments());
     this.image = new RegistryImage(node.lookup(), RegistryImage.BUFFER_BYTES);
@@ -64,6 +67,11 @@ public final class ClusterBackup {
     }
   }
 
+  /** What the operator should know of every backup of this application. Unlike a warning, a note is no defect. */
+  public static List<String> notes(BackupContext node) {
+    return node.transactionalBeans().map(BackupLog.LOG::rowsNotSaved).stream().toList();
+  }
+
   private void saveStates() {
     progress.accept(0);
     // finds the usual failures before the members are asked
@@ -72,11 +80,15 @@ public final class ClusterBackup {
         .forEach((member, unsaved) -> warnings.addAll(unsaved
             .map(names -> names.stream().map(BackupLog.LOG::childNotSaved).toList())
             .orElseGet(() -> List.of(BackupLog.LOG.nodeNotSaved(member)))));
-    warnOfRestore();
   }
 
   private void warnOfRestore() {
-    ClusterRestore.problems(node.registry()).forEach(problem -> warnings.add(problem.message()));
+    Optional<RestoreMarker> now = RestoreMarker.in(node.registry());
+    if (now.filter(marker -> !marker.complete()).isPresent()) {
+      warnings.add(BackupLog.LOG.incompleteRestore());
+    } else if (!now.equals(lastRestore)) {
+      warnings.add(BackupLog.LOG.restoredMeanwhile());
+    }
   }
 
   /** Returns false if the backup must start over. */

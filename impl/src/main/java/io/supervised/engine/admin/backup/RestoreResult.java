@@ -6,5 +6,7 @@ import java.util.List;
  * The outcome of a restore that ran to its end.
  *
  * @param warnings why children were skipped, for the first 100 of them
+ * @param notes what else the operator should know
  */
-public record RestoreResult(long restored, long skipped, List<String> warnings) {}
+public record RestoreResult(
+    long restored, long skipped, List<String> warnings, List<String> notes) {}

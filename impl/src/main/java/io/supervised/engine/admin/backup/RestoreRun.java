@@ -51,6 +51,7 @@ final class RestoreRun {
   private final RestoreBatches activations;
   private final SegmentMapping segments;
   private final List<String> warnings = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final AtomicLong steps = new AtomicLong();
   private long skipped;
 
@@ -87,7 +88,9 @@ final class RestoreRun {
     }
     long restored = summary.children() - skipped;
     BackupLog.LOG.restored(restored, header.cluster(), header.taken(), skipped);
-    return new RestoreResult(restored, skipped, warnings);
+    node.transactionalBeans().map(BackupLog.LOG::rowsNotRestored).ifPresent(notes::add);
+    notes.forEach(BackupLog.LOG::warn);
+    return new RestoreResult(restored, skipped, warnings, notes);
   }
 
   private void mark(RestoreMarker marker) {

@@ -110,41 +110,56 @@ final class AdminClient {
 
   /** Streams a POST body of any length, and then the response. The caller closes both streams. */
   InputStream upload(Target target, InputStream content) {
+    try {
+      return tryUpload(target, content);
+    } catch (IOException lost) {
+      throw new CommandFailure(
+          ExitCodes.UNREACHABLE,
+          "No response from " + url + ": " + lost.getMessage()
+              + ". Check whether the command took effect");
+    }
+  }
+
+  /** As {@link #upload}, but leaves it to the caller to explain a connection that is lost during the request. */
+  InputStream tryUpload(Target target, InputStream content) throws IOException {
     get(Target.of("api", "token")); // a refusal during the upload would look like a lost connection
-    return exchange(target, connection -> {
-      connection.setDoOutput(true);
-      connection.setChunkedStreamingMode(CHUNK_BYTES);
-      connection.setRequestProperty("Content-Type", "application/octet-stream");
-      OutputStream out = connection.getOutputStream();
-      try {
-        content.transferTo(out);
-      } catch (IOException | RuntimeException failed) {
-        connection.disconnect(); // closing the stream would mark the body as complete
-        throw failed;
-      }
-      out.close();
-      return body(connection);
-    });
+    HttpURLConnection connection = connect(target);
+    connection.setDoOutput(true);
+    connection.setChunkedStreamingMode(CHUNK_BYTES);
+    connection.setRequestProperty("Content-Type", "application/octet-stream");
+    OutputStream out = connection.getOutputStream();
+    try {
+      content.transferTo(out);
+    } catch (IOException | RuntimeException failed) {
+      connection.disconnect(); // closing the stream would mark the body as complete
+      throw failed;
+    }
+    out.close();
+    return body(connection);
   }
 
   private interface Exchange<T> {
     T over(HttpURLConnection connection) throws IOException;
   }
 
+  private HttpURLConnection connect(Target target) throws IOException {
+    HttpURLConnection connection =
+        (HttpURLConnection) URI.create(url + target.encoded()).toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secure && !cacert.isEmpty()) {
+      secure.setSSLSocketFactory(trustedSockets());
+    }
+    connection.setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()));
+    connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
+    connection.setRequestProperty("Accept", json ? "application/json" : "text/plain");
+    if (!token.isEmpty()) {
+      connection.setRequestProperty("Authorization", "Bearer " + token);
+    }
+    return connection;
+  }
+
   private <T> T exchange(Target target, Exchange<T> exchange) {
     try {
-      HttpURLConnection connection =
-          (HttpURLConnection) URI.create(url + target.encoded()).toURL().openConnection();
-      if (connection instanceof HttpsURLConnection secure && !cacert.isEmpty()) {
-        secure.setSSLSocketFactory(trustedSockets());
-      }
-      connection.setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()));
-      connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
-      connection.setRequestProperty("Accept", json ? "application/json" : "text/plain");
-      if (!token.isEmpty()) {
-        connection.setRequestProperty("Authorization", "Bearer " + token);
-      }
-      return exchange.over(connection);
+      return exchange.over(connect(target));
     } catch (SSLException untrusted) {
       throw new CommandFailure(
           ExitCodes.UNREACHABLE,

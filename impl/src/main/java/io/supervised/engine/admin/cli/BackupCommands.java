@@ -1,8 +1,10 @@
 package io.supervised.engine.admin.cli;
 
+import io.supervised.engine.admin.backup.BackupLog;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
 import io.supervised.engine.admin.http.Warning;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,8 +17,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,13 +41,18 @@ final class BackupCommands {
 
     private long lastProgress = System.nanoTime();
 
-    /** Reads the whole file, and fails the command unless it is an intact backup. */
-    final BackupSummary verify(Path backup) throws IOException {
+    /** Also opens a pipe, in which the stream of {@link Files#newInputStream} would try to seek. */
+    static InputStream open(Path backup) throws IOException {
       if (Files.isDirectory(backup) || !Files.isReadable(backup)) {
         throw new CommandFailure(ExitCodes.FAILED, "'" + backup + "' is not a readable file");
       }
+      return new FileInputStream(backup.toFile());
+    }
+
+    /** Reads the whole file, and fails the command unless it is an intact backup. */
+    final BackupSummary verify(Path backup) throws IOException {
       AtomicLong children = new AtomicLong();
-      try (InputStream in = Files.newInputStream(backup)) {
+      try (InputStream in = open(backup)) {
         return BackupReader.read(
             in, child -> progress(children.incrementAndGet(), "children verified"));
       } catch (IllegalArgumentException invalid) {
@@ -84,9 +96,12 @@ final class BackupCommands {
 
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    private static final DateTimeFormatter SUFFIX =
+        DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+
     @Option(
         names = "--overwrite",
-        description = "Replace the file once the new backup is complete.")
+        description = "Replace the file once the new backup is complete and has no warnings.")
     boolean overwrite;
 
     private boolean interrupted;
@@ -98,15 +113,34 @@ final class BackupCommands {
       try {
         download(partial);
         BackupSummary summary = verify(partial);
-        if (overwrite) {
+        boolean flawless = summary.trailer().warnings().isEmpty();
+        if (overwrite && flawless) {
           Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        } else if (overwrite && Files.exists(file)) {
+          Path aside = Path.of(file + ".with-warnings-" + SUFFIX.format(Instant.now()));
+          Files.move(partial, aside);
+          root().err.println(BackupLog.LOG.keptAside(file, aside));
         } else {
           Files.move(partial, file);
         }
         printSummary(summary);
-        return summary.trailer().warnings().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+        printNotes();
+        return flawless ? ExitCodes.OK : ExitCodes.FAILED;
       } finally {
         Files.deleteIfExists(partial);
+      }
+    }
+
+    private void printNotes() {
+      try {
+        JsonAnswer answer =
+            new JsonAnswer(client().withJson().get(Target.of("api", "backup", "notes")));
+        IntStream.iterate(0, note -> note + 1)
+            .mapToObj(note -> answer.find("/notes/" + note + "/message"))
+            .takeWhile(Optional::isPresent)
+            .forEach(note -> root().err.println(note.orElseThrow()));
+      } catch (CommandFailure | IOException unanswered) {
+        // A node of the previous release lacks the route, and the backup is complete anyway.
       }
     }
 
@@ -187,23 +221,45 @@ final class BackupCommands {
 
     @Override
     public Integer call() throws IOException {
-      verify(file);
-      String answer = upload();
+      if (Files.isRegularFile(file)) {
+        return restore(file);
+      }
+      Path copy = Files.createTempFile("supervised-", ".backup"); // a pipe can be read only once
+      copy.toFile().deleteOnExit(); // for Ctrl-C
+      try {
+        try (InputStream in = open(file);
+            OutputStream out = Files.newOutputStream(copy)) {
+          in.transferTo(out);
+        }
+        return restore(copy);
+      } finally {
+        Files.deleteIfExists(copy);
+      }
+    }
+
+    private int restore(Path backup) throws IOException {
+      verify(backup);
+      String answer;
+      try (InputStream content = open(backup)) {
+        answer = upload(content);
+      }
 
       print(answer);
       return hasField(answer, "skipped", "0") ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
-    private String upload() throws IOException {
+    private String upload(InputStream content) {
       try (Progress bar =
               new Progress(root(), "restored", () -> client().get(Target.of("api", "restore")));
-          InputStream content = Files.newInputStream(file);
           InputStream answer = client()
               .withExtraTimeout(RESTORE_TIMEOUT)
-              .upload(Target.of("api", "restore").with("replace", replace), content)) {
+              .tryUpload(Target.of("api", "restore").with("replace", replace), content)) {
         String result = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         bar.complete();
         return result;
+      } catch (IOException lost) {
+        throw new CommandFailure(
+            ExitCodes.UNREACHABLE, BackupLog.LOG.connectionLost(String.valueOf(lost.getMessage())));
       }
     }
   }
