@@ -33,7 +33,7 @@ public interface CallerIdentity {
   /**
    * Runs a block as a user, who needs no login. Until the block ends, normally or not, this object reports that user, and the calls and
    * reliable messages of this thread carry the name and exactly these roles. Blocks can be nested. Other threads, and the server's own security
-   * context, are not affected.
+   * context, are not affected. Nor are other tasks that the JDK runs on this thread while the block waits for a future.
    *
    * <pre>{@code
    * caller.runAs("billing", Set.of("clerk"), () -> orders.get(id).close());

@@ -20,13 +20,16 @@ import java.lang.annotation.Target;
  *   accounts.get(to).add(cents);
  * }</pre>
  *
- * <p>The method belongs to a {@link SupervisedEntity} or to an ordinary CDI bean. Its blocking calls to entities join the unit, and so do the calls that those make. Units are strictly
+ * <p>The method belongs to a {@link SupervisedEntity} or to an ordinary CDI bean. The blocking calls to entities that it makes on its own thread join the unit, and so do the calls that those make. Units are strictly
  * serializable with each other and with ordinary calls. The states, reminders, messages and events of all entities commit with the unit, as does the creation of a called entity. The
  * caller gets the result when all entities have applied the unit.
  *
  * <p>An exception of the method rolls everything back, and reaches the caller unchanged. So does an exception of any joined call, even if the method catches it. A {@link
  * NotExecutedException} means that the unit has had no effect. After an {@link OutcomeUnknownException}, it has taken effect completely or not at all; an {@link IdempotencyKey} makes
  * it safe to repeat.
+ *
+ * <p>An annotated method of an ordinary bean that is called in a unit joins that unit. If it throws after it has changed
+ * an entity, the whole unit is rolled back, even if the calling method catches the exception.
  *
  * <p>A unit that conflicts with another one, or loses a node, is rolled back and repeated until its {@link Deadline}. <strong>The method can therefore run several times</strong>, and
  * should have no effect outside entities.

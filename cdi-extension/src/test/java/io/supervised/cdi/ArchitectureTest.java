@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
+import io.supervised.engine.testing.WaitRule;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
@@ -106,6 +107,9 @@ class ArchitectureTest {
       .dependOnClassesThat()
       .belongToAnyOf(Instance.Handle.class, BeanContainer.class, Startup.class, Shutdown.class)
       .because("TomEE 9 has CDI 3.0");
+
+  @ArchTest
+  static final ArchRule no_wait_runs_other_tasks = WaitRule.NO_WAIT_RUNS_OTHER_TASKS;
 
   @ArchTest
   static final ArchRule several_containers_share_a_jvm = fields()

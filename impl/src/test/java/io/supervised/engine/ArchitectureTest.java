@@ -17,6 +17,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import io.supervised.engine.testing.WaitRule;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -154,6 +155,9 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(resideInAPackage(ENGINE + "..").and(not(resideInAnyPackage(allowed))));
   }
+
+  @ArchTest
+  static final ArchRule no_wait_runs_other_tasks = WaitRule.NO_WAIT_RUNS_OTHER_TASKS;
 
   @ArchTest
   static final ArchRule several_nodes_share_a_jvm = fields()

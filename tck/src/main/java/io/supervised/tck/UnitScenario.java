@@ -31,6 +31,8 @@ public final class UnitScenario {
       assertThat(node.apply(kind + "/" + both + "/30")).isEqualTo("done");
       assertThat(node.apply(kind + "/" + both + "/71")).isEqualTo("overdrawn");
       assertThat(node.apply(kind + "/" + payer + "/nobody/1")).isEqualTo("absent");
+      assertThat(node.apply("nested/" + payee + "/0")).isEqualTo("caught");
+      assertThat(node.apply("nested/" + payee + "/5")).isEqualTo("overdrawn");
     }
 
     for (UnaryOperator<String> node : List.of(a, b)) {

@@ -7,6 +7,7 @@ import io.supervised.cdi.server.RequestContexts;
 import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.commit.CallCommit.Invocation;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.RegistrarNames;
@@ -15,6 +16,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.security.Principal;
 import java.util.Collection;
@@ -185,11 +187,19 @@ public final class CallContexts {
       ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
       Call outer = current.get();
       current.set(new Call(method, context));
-      Runnable restoreUser = user.actAs(context.identity());
-      return () -> {
-        restoreUser.run();
-        current.set(outer);
-        trace.close();
+      return new ContextPropagation.Scope() {
+        @Override
+        public @Nullable Object run(Invocation call)
+            throws IllegalAccessException, InvocationTargetException {
+          return user.<@Nullable Object, IllegalAccessException, InvocationTargetException>actAs(
+              context.identity(), call::invoke);
+        }
+
+        @Override
+        public void close() {
+          current.set(outer);
+          trace.close();
+        }
       };
     }
 

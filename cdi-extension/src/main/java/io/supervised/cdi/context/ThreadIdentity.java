@@ -1,6 +1,7 @@
 package io.supervised.cdi.context;
 
 import io.supervised.CallerIdentity;
+import io.supervised.engine.base.thread.TaskLocal;
 import java.security.Principal;
 import java.util.Optional;
 import java.util.Set;
@@ -8,14 +9,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The user of whichever thread asks: that of the innermost call or block, or else the one who is logged in. Thread-safe. */
+/** The user of whichever task asks: that of the innermost call or block, or else the one who is logged in. Thread-safe. */
 final class ThreadIdentity implements CallerIdentity {
 
   private final Supplier<@Nullable IdentityLookup> logins;
   private final WebSocketUsers sockets = new WebSocketUsers();
-
-  @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
-  private final ThreadLocal<@Nullable Identity> acting = new ThreadLocal<>();
+  private final TaskLocal<Identity> acting = new TaskLocal<>();
 
   /** The supplier returns null unless calls carry the principal. */
   ThreadIdentity(Supplier<@Nullable IdentityLookup> logins) {
@@ -31,11 +30,10 @@ final class ThreadIdentity implements CallerIdentity {
     return user == null ? lookup.current() : user;
   }
 
-  /** Sets the user of this thread, and returns the action that restores the previous one. */
-  Runnable actAs(Identity user) {
-    Identity outer = acting.get();
-    acting.set(user);
-    return () -> acting.set(outer);
+  /** Runs a block as a user. */
+  <V extends @Nullable Object, X extends Exception, Y extends Exception> V actAs(
+      Identity user, TaskLocal.Block<V, X, Y> block) throws X, Y {
+    return acting.with(user, block);
   }
 
   void rememberHandshake(Principal principal, Predicate<String> hasRole) {
@@ -84,11 +82,6 @@ final class ThreadIdentity implements CallerIdentity {
 
   private <V extends @Nullable Object, X extends Exception> V callAs(Identity user, Work<V, X> work)
       throws X {
-    Runnable restore = actAs(user);
-    try {
-      return work.call();
-    } finally {
-      restore.run();
-    }
+    return this.<V, X, X>actAs(user, work::call);
   }
 }

@@ -1,12 +1,13 @@
 package io.supervised.cdi.inject;
 
 import io.supervised.ChildContext;
+import io.supervised.engine.base.thread.TaskLocal;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether the current thread creates the instance of a child of this container, or runs its code.
+ * Tracks whether the current task creates the instance of a child of this container, or runs its code.
  *
  * <p>Only the outermost creation of a bean class yields a real instance; supervised beans that are injected into it are stubs, including
  * the bean itself.
@@ -16,10 +17,9 @@ public final class CreationContext {
   private record Frame(ChildContext child, @Nullable Class<?> creating) {}
 
   // not static: two containers in one JVM must not see each other's children
-  @SuppressWarnings("ThreadLocalUsage")
-  private final ThreadLocal<@Nullable Frame> current = new ThreadLocal<>();
+  private final TaskLocal<Frame> current = new TaskLocal<>();
 
-  /** The child whose code runs on this thread, or null. */
+  /** The child whose code the current task runs, or null. */
   @Nullable
   public ChildContext child() {
     Frame frame = current.get();
@@ -33,35 +33,17 @@ public final class CreationContext {
 
   public <V extends @Nullable Object> V creating(
       Class<?> type, ChildContext child, Callable<V> work) throws Exception {
-    return in(new Frame(child, type), work);
+    return current.with(new Frame(child, type), work::call);
   }
 
   public <V extends @Nullable Object> V running(ChildContext child, Callable<V> work)
       throws Exception {
-    return in(new Frame(child, null), work);
+    return current.with(new Frame(child, null), work::call);
   }
 
   /** Continues the creation of the real instance, so that its dependencies resolve to stubs. */
   <V extends @Nullable Object> V opened(Supplier<V> work) {
     Frame frame = current.get();
-    if (frame == null) {
-      return work.get();
-    }
-    current.set(new Frame(frame.child(), null));
-    try {
-      return work.get();
-    } finally {
-      current.set(frame);
-    }
-  }
-
-  private <V extends @Nullable Object> V in(Frame frame, Callable<V> work) throws Exception {
-    Frame before = current.get();
-    current.set(frame);
-    try {
-      return work.call();
-    } finally {
-      current.set(before); // also null: after remove(), each call would re-create the entry
-    }
+    return frame == null ? work.get() : current.with(new Frame(frame.child(), null), work::get);
   }
 }

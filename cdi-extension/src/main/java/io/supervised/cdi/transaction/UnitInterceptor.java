@@ -37,8 +37,9 @@ public class UnitInterceptor implements Serializable {
   public @Nullable Object run(InvocationContext invocation) throws Exception {
     Method method = invocation.getMethod();
     Class<?> bean = invocation.getTarget().getClass();
-    if (UnitScope.current() != null) {
-      return invocation.proceed();
+    UnitScope unit = UnitScope.current();
+    if (unit != null) {
+      return unit.nest(isEntity(bean), method, invocation::proceed);
     } else if (!isEntity(bean)) {
       return supervisor().runUnit(bean, method, invocation::proceed);
     } else if (method.isAnnotationPresent(UnitOfWork.class)) {

@@ -311,7 +311,7 @@ public final class CallRouter {
           own != null && own.compareTo(left) < 0 ? own : left,
           joined);
       try {
-        return unit.count(requireNonNull(outcome.get()));
+        return unit.count(child, requireNonNull(outcome.get()));
       } catch (UnitConflictException conflict) {
         throw unit.refusedBy(child, conflict);
       }

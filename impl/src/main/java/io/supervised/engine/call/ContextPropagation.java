@@ -1,7 +1,10 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.child.commit.CallCommit.Invocation;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Carries the context of a call, such as its trace or its user, from the calling thread to the thread that runs it. Thread-safe. */
 public interface ContextPropagation {
@@ -39,6 +42,12 @@ public interface ContextPropagation {
 
   /** An applied context. */
   interface Scope extends AutoCloseable {
+    /** Runs the call, with those values of the context that are bound to a block rather than to the thread. */
+    default @Nullable Object run(Invocation call)
+        throws IllegalAccessException, InvocationTargetException {
+      return call.invoke();
+    }
+
     @Override
     void close();
   }

@@ -80,11 +80,8 @@ final class DirectCall implements Delivery {
 
   private @Nullable Object invoke(Instance instance)
       throws IllegalAccessException, InvocationTargetException {
-    ContextPropagation.Scope scope = context.get();
-    try {
-      return instance.invoke(target.method(), arguments);
-    } finally {
-      scope.close();
+    try (ContextPropagation.Scope scope = context.get()) {
+      return scope.run(() -> instance.invoke(target.method(), arguments));
     }
   }
 

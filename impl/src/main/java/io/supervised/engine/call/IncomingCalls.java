@@ -518,12 +518,9 @@ final class IncomingCalls {
 
     private @Nullable Object invoke(Instance instance, Method called, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
-      ContextPropagation.Scope context =
-          local.propagation().enter(bean, called, CallRouter.propagated(arrival.context()));
-      try {
-        return instance.invoke(called, arguments);
-      } finally {
-        context.close();
+      try (ContextPropagation.Scope context =
+          local.propagation().enter(bean, called, CallRouter.propagated(arrival.context()))) {
+        return context.run(() -> instance.invoke(called, arguments));
       }
     }
 

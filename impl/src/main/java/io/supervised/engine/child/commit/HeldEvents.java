@@ -28,6 +28,7 @@ public final class HeldEvents {
   private final Deque<Held> queue = new ArrayDeque<>(0);
   private final List<Held> unowned = new ArrayList<>();
   private long bytes;
+  private long fired;
   private int openBatches;
   private int awaitedWrites;
   private boolean flushScheduled;
@@ -60,6 +61,11 @@ public final class HeldEvents {
     return awaitedWrites > 0;
   }
 
+  /** The number of events that this activation has accepted. */
+  synchronized long fired() {
+    return fired;
+  }
+
   private synchronized void countAwaitedWrite(int change) {
     awaitedWrites += change;
   }
@@ -84,6 +90,7 @@ public final class HeldEvents {
     Held event = new Held(size, send);
     queue.add(event);
     bytes += size;
+    fired++;
     Batch call = CURRENT.get();
     if (call != null && call.owner() == this) {
       call.events.add(event);

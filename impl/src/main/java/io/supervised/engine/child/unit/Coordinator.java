@@ -179,7 +179,7 @@ final class Coordinator {
     @Override
     public @Nullable Object invoke(CallCommit.Invocation invocation)
         throws IllegalAccessException, InvocationTargetException {
-      Object result = scope.run(invocation);
+      Object result = scope.run(context, method, invocation);
       decide();
       return result;
     }

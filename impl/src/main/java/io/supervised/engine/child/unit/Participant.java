@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallCommit;
+import io.supervised.engine.child.commit.ChangeProbe;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.commit.UnitLock;
 import io.supervised.engine.child.commit.UnitPart;
@@ -118,13 +119,17 @@ final class Participant {
     JoinedCall joined = requireNonNull(call.joins());
     UnitScope scope = new UnitScope(
         joined.id(), System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(joined.millisLeft()));
+    boolean creates =
+        hold == null && context.creation().isPending() && context.hasCreatingMethods();
     UnitLock lock = hold == null ? acquire(call, joined) : requireNonNull(keeper.unitLock());
-    running = new Part(scope, lock);
+    ChangeProbe probe = ChangeProbe.beforeCall(context);
+    running = new Part(scope, lock, method);
     try {
       Object result = instance.invoke(method, arguments);
+      boolean changed = creates || probe.hasChanged();
       return result instanceof CallCommit.HeldReply held
-          ? held.thenApply(scope::vote)
-          : scope.vote(result);
+          ? held.thenApply(value -> scope.vote(name(), changed, value))
+          : scope.vote(name(), changed, result);
     } catch (IllegalAccessException | InvocationTargetException | RuntimeException | Error failed) {
       // The failure carries no vote, so only this entity knows whom it has called.
       node.abort(joined.id(), scope.entities());
@@ -159,17 +164,19 @@ final class Participant {
   private final class Part implements UnitPart {
     private final UnitScope scope;
     private final UnitLock lock;
+    private final Method called;
 
-    Part(UnitScope scope, UnitLock lock) {
+    Part(UnitScope scope, UnitLock lock, Method called) {
       this.scope = scope;
       this.lock = lock;
+      this.called = called;
     }
 
     @Override
     public @Nullable Object invoke(CallCommit.Invocation method)
         throws IllegalAccessException, InvocationTargetException {
       try {
-        Object result = scope.run(method);
+        Object result = scope.run(context, called, method);
         if (result instanceof CompletionStage) {
           throw UnitLog.LOG.cannotInclude("an asynchronous method of child '" + name() + "'");
         }

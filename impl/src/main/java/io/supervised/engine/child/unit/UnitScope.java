@@ -2,13 +2,18 @@ package io.supervised.engine.child.unit;
 
 import io.supervised.OutcomeUnknownException;
 import io.supervised.UnitOfWork;
+import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.child.commit.CallCommit;
+import io.supervised.engine.child.commit.ChangeProbe;
+import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unique.ValueChange;
 import io.supervised.engine.child.unique.ValueCheck;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,17 +21,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One method's view of an attempt of a unit of work: the entities that it has called, directly or not, and whether it can still commit. Bound to the method's thread. Thread-safe. */
+/** One method's view of an attempt of a unit of work: the entities that it has called, directly or not, and whether it can still commit. Bound to the method's task. Thread-safe. */
 public final class UnitScope {
 
   /** The coordinator of an ordinary bean's unit until its first call. */
   static final String NO_COORDINATOR = "";
 
-  private static final ThreadLocal<@Nullable UnitScope> CURRENT = new ThreadLocal<>();
+  private static final TaskLocal<UnitScope> CURRENT = new TaskLocal<>();
 
   /** By {@link System#nanoTime}. */
   private final long deadline;
@@ -41,17 +47,25 @@ public final class UnitScope {
   private @Nullable Throwable failure;
   private boolean sealed;
 
+  /** The number of this method's calls that may have changed an entity. */
+  private int changingCalls;
+
+  // Only the method's thread uses these. The first two are null for an ordinary bean.
+  private @Nullable CommitContext runningEntity;
+  private @Nullable Method called;
+  private boolean probing;
+
   UnitScope(UnitId id, long deadline) {
     this.id = id;
     this.deadline = deadline;
   }
 
-  /** Null unless this thread runs a method in a unit. */
+  /** Null unless the running task is a method in a unit. */
   public static @Nullable UnitScope current() {
     return CURRENT.get();
   }
 
-  /** Throws, and makes the unit fail, if this thread runs a method in a unit. */
+  /** Throws, and makes the unit fail, if the running task is a method in a unit. */
   public static void exclude(Supplier<String> what) {
     UnitScope scope = current();
     if (scope != null) {
@@ -67,10 +81,10 @@ public final class UnitScope {
   @Nullable
   Object run(CallCommit.Invocation method)
       throws IllegalAccessException, InvocationTargetException {
-    UnitScope outer = CURRENT.get(); // a local caller can be another entity on the same thread
-    CURRENT.set(this);
     try {
-      Object result = method.invoke();
+      Object result =
+          CURRENT.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
+              this, method::invoke);
       throwIfFailed();
       return result;
     } catch (InvocationTargetException thrown) {
@@ -79,9 +93,61 @@ public final class UnitScope {
         throw conflict;
       }
       throw thrown;
-    } finally {
-      CURRENT.set(outer);
     }
+  }
+
+  /** Runs the method of an entity, whose own state a nested unit can change too. */
+  @Nullable
+  Object run(CommitContext entity, Method called, CallCommit.Invocation method)
+      throws IllegalAccessException, InvocationTargetException {
+    this.runningEntity = entity;
+    this.called = called;
+    return run(method);
+  }
+
+  /**
+   * Runs a {@link UnitOfWork} method that the container intercepts within this unit. Its changes cannot be rolled back
+   * alone, so an exception after a change makes the whole unit fail, even if the caller catches it.
+   */
+  public @Nullable Object nest(boolean ofEntity, Method method, Callable<@Nullable Object> body)
+      throws Exception {
+    if (probing || entersCalledMethod(ofEntity, method)) {
+      return body.call();
+    }
+    int before = changingCalls();
+    CommitContext own = runningEntity;
+    ChangeProbe probe = own == null ? null : probing(() -> ChangeProbe.midCall(own));
+    try {
+      return body.call();
+    } catch (Exception | Error thrown) {
+      if (changingCalls() != before || (probe != null && probing(probe::hasChanged))) {
+        var unused = failed(thrown);
+      }
+      throw thrown;
+    }
+  }
+
+  private boolean entersCalledMethod(boolean ofEntity, Method method) {
+    Method first = called;
+    called = null;
+    return ofEntity
+        && first != null
+        && first.getName().equals(method.getName())
+        && Arrays.equals(first.getParameterTypes(), method.getParameterTypes());
+  }
+
+  /** The container intercepts {@code Stateful.snapshot} too, if the type has the annotation. */
+  private <V> V probing(Supplier<V> probe) {
+    probing = true;
+    try {
+      return probe.get();
+    } finally {
+      probing = false;
+    }
+  }
+
+  private synchronized int changingCalls() {
+    return changingCalls;
   }
 
   private synchronized @Nullable Throwable failure() {
@@ -119,19 +185,30 @@ public final class UnitScope {
     }
   }
 
-  /** The wire format of a successful joined call: an {@code ArrayList} of its result, the entities that it has called, and the changes of their unique values. */
-  synchronized Object vote(@Nullable Object result) {
+  /**
+   * The wire format of a successful joined call: an {@code ArrayList} of its result, the entities that it has called,
+   * and the changes of their unique values. A call that has changed no entity also lists its own, which has no effect on
+   * a caller of 0.1.0-M6.
+   */
+  synchronized Object vote(String voter, boolean changed, @Nullable Object result) {
     List<@Nullable Object> vote = new ArrayList<>(1 + entities.size());
     vote.add(result);
     vote.addAll(entities);
+    if (!changed && changingCalls == 0) {
+      vote.add(voter);
+    }
     changes.values().forEach(change -> vote.add(change.text()));
     return vote;
   }
 
   /** Reads the {@link #vote} of a call that this method has made, and returns its result. */
-  public synchronized @Nullable Object count(Object vote) {
+  public synchronized @Nullable Object count(String voter, Object vote) {
     List<?> parts = (List<?>) vote;
-    for (Object part : parts.subList(1, parts.size())) {
+    List<?> reports = parts.subList(1, parts.size());
+    if (!reports.contains(voter)) {
+      changingCalls++;
+    }
+    for (Object part : reports) {
       ValueChange change = ValueChange.parse((String) part);
       if (change == null) {
         add((String) part);

@@ -1,6 +1,8 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.registry.SegmentListing;
+import java.util.concurrent.CompletionException;
 import org.infinispan.Cache;
 import org.infinispan.commons.CacheException;
 import org.infinispan.commons.TimeoutException;
@@ -71,10 +73,10 @@ public record InitialTransfer(Cache<String, byte[]> cache) {
   /** An estimate. The transfer to another node may come first, and gets a millisecond for each child. */
   private long evictedChildren() {
     try {
-      byte[] listing = cache.get(EvictingSegment.listingKey(0, false));
+      byte[] listing = Waits.join(cache.getAsync(EvictingSegment.listingKey(0, false)));
       long segments = cache.getCacheConfiguration().clustering().hash().numSegments();
       return listing == null ? 0 : segments * SegmentListing.fromBytes(listing).omitted();
-    } catch (CacheException unreachable) {
+    } catch (CacheException | CompletionException unreachable) {
       return 0;
     }
   }

@@ -22,6 +22,13 @@ public class Cashier {
     accounts.get(from).add(-cents);
   }
 
+  /** Throws after a deposit, which changes nothing if it is zero. */
+  @UnitOfWork
+  public void depositAndRefuse(String id, int cents) {
+    accounts.get(id).add(cents);
+    throw new ArithmeticException("overdrawn");
+  }
+
   /** The balances at one moment. */
   @UnitOfWork
   public List<Integer> balances(List<String> ids) {

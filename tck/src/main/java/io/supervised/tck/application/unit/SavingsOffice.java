@@ -18,6 +18,9 @@ public class SavingsOffice {
   @Inject
   Cashier cashier;
 
+  @Inject
+  DebtCollector collector;
+
   /** Returns a value, {@code done}, or the reason for a refusal. */
   public String perform(String command) {
     List<String> words = List.of(command.split("/", -1));
@@ -26,6 +29,7 @@ public class SavingsOffice {
       return switch (words.get(0)) {
         case "balances" -> cashier.balances(arguments).toString();
         case "alias" -> accounts.get(arguments.get(0)).alias();
+        case "nested" -> collector.collect(arguments.get(0), Integer.parseInt(arguments.get(1)));
         case "delete" -> String.valueOf(accounts.delete(arguments.get(0)));
         default -> change(words.get(0), arguments);
       };
