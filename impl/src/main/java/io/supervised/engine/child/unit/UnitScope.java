@@ -119,7 +119,7 @@ public final class UnitScope {
     ChangeProbe probe = own == null ? null : probing(() -> ChangeProbe.midCall(own));
     try {
       return body.call();
-    } catch (Exception | Error thrown) {
+    } catch (Throwable thrown) {
       if (changingCalls() != before || (probe != null && probing(probe::hasChanged))) {
         var unused = failed(thrown);
       }
