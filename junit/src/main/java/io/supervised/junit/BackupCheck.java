@@ -4,6 +4,7 @@ import io.supervised.Child;
 import io.supervised.SerializationException;
 import io.supervised.Supervised;
 import io.supervised.engine.admin.backup.BackupReader;
+import io.supervised.engine.admin.backup.BackupSummary;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.ChildReference;
@@ -14,6 +15,7 @@ import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.state.StateDifferences;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
@@ -35,6 +37,7 @@ import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -122,23 +125,32 @@ public final class BackupCheck {
   }
 
   /**
-   * Loads each state, reminder, outgoing message and stored result of a backup.
+   * Loads each state, reminder, outgoing message and stored result of a backup, including those that an open unit of
+   * work would commit.
    *
-   * @throws AssertionError if one of them does not fit or no bean claims it; names the first 20 children with field path and types
+   * @throws AssertionError if one of them does not fit or no bean claims it; names the first 20 children with field path and types.
+   *     Also if the file lacks pages with keys, receipts, reminders or messages; names all such children
    * @throws IllegalArgumentException if the file is no complete backup, or a class is no valid supervised bean
    * @throws UncheckedIOException if the file cannot be read
    */
   public Result assertLoads(Path backup) {
     Run run = new Run();
+    List<BackupSummary.Gap> gaps;
     try (InputStream in = Files.newInputStream(backup)) {
-      BackupReader.read(in, run::check);
+      gaps = BackupReader.read(in, run::check).gaps();
       run.checkOutboxes();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+    List<String> findings = new ArrayList<>();
     if (run.failed > 0) {
-      throw new AssertionError(
-          run.failed + " states in " + backup + " do not load:" + run.failures);
+      findings.add(run.failed + " states in " + backup + " do not load:" + run.failures);
+    }
+    gaps.stream()
+        .filter(gap -> !ignored.contains(run.beanOfChild.getOrDefault(gap.child(), "")))
+        .forEach(gap -> findings.add(gap.message()));
+    if (!findings.isEmpty()) {
+      throw new AssertionError(String.join("\n", findings));
     }
     return new Result(
         run.loaded,
@@ -226,16 +238,23 @@ public final class BackupCheck {
           || child.readState().orElseThrow().startId().equals(OperationIds.REMAINDER)) {
         return;
       }
-      Snapshot state = Ledger.strip(record);
-      String bean = recorded.orElseGet(() -> bestFit(state));
+      String bean = recorded.orElseGet(() -> bestFit(Ledger.strip(record)));
       if (!ignored.contains(bean)
-          && passes(
-              child.name(),
-              "its reminders, messages or keys",
-              () -> checkLedger(child.name(), bean, Ledger.of(record)))
-          && !state.isNone()) {
-        checkState(child.name(), bean, state);
+          && checkRecord(child.name(), bean, record)
+          && !Ledger.strip(record).isNone()) {
+        loaded++;
       }
+    }
+
+    private boolean checkRecord(String child, String bean, Snapshot record) {
+      Snapshot state = Ledger.strip(record);
+      UnitFacts.Intent intent = Ledger.unitsOf(record).intent();
+      return passes(
+              child,
+              "its reminders, messages or keys",
+              () -> checkLedger(child, bean, Ledger.of(record)))
+          && (state.isNone() || checkState(child, bean, state))
+          && (intent == null || checkRecord(child, bean, intent.next()));
     }
 
     private void checkLedger(String child, String bean, Ledger ledger) {
@@ -306,22 +325,23 @@ public final class BackupCheck {
       }
     }
 
-    private void checkState(String child, String bean, Snapshot state) {
+    private boolean checkState(String child, String bean, Snapshot state) {
       StateRules rules = beans.get(bean);
       if (rules == null) {
         fail(
             child,
             "none of the classes is a bean '" + bean
                 + "' with state. Pass its class, add @FormerNames, or ignore it");
-        return;
+        return false;
       }
       try {
         StateDifferences found = rules.check(child, state, codec);
         found.unknownFields().forEach(differences(bean)::unknownField);
         found.guessedClasses().forEach(differences(bean)::guessedClass);
-        loaded++;
+        return true;
       } catch (UnreadableStateException unreadable) {
         fail(child, String.valueOf(unreadable.getMessage()));
+        return false;
       }
     }
 

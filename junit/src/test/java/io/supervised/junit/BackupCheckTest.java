@@ -50,6 +50,18 @@ class BackupCheckTest {
   }
 
   @Test
+  void the_children_whose_pages_a_backup_lacks_are_named() {
+    Path file = BACKUP.resolveSibling("missing-pages.backup");
+    assertThatThrownBy(() -> BackupCheck.of(Renamed.class).assertLoads(file))
+        .isInstanceOf(AssertionError.class)
+        .message()
+        .containsPattern("SUPV04311.*'account/keys'")
+        .containsPattern("SUPV04311.*'account/receipts'")
+        .containsPattern("SUPV04312.*'account/reminders'");
+    assertThat(BackupCheck.of().ignoring("account").assertLoads(file).states()).isZero();
+  }
+
+  @Test
   void compatible_and_migrated_states_load() {
     BackupCheck.Result result = BackupCheck.of(Counter.class, Migrated.class).assertLoads(BACKUP);
     assertThat(result.states())

@@ -1,7 +1,9 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.codec.snapshot.PendingWork;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One child of a backup.
@@ -41,6 +43,24 @@ public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
     return state.length == 0
         ? Optional.empty()
         : EntryCodec.read(name, state).map(read -> (DesiredState.SavedState) read.desired());
+  }
+
+  /** Applies a change to its record, if it has one. */
+  public SavedChild withRecord(UnaryOperator<Snapshot> change) {
+    ChildEntry read = state.length == 0 ? null : EntryCodec.read(name, state).orElseThrow();
+    if (read == null || !(read.desired() instanceof DesiredState.SavedState kept)) {
+      return this;
+    }
+    Snapshot next = change.apply(kept.state());
+    if (next.hasSameContent(kept.state())) {
+      return this;
+    }
+    DesiredState changed = new DesiredState.SavedState(kept.startId(), next);
+    return new SavedChild(
+        name,
+        segment,
+        entry,
+        EntryCodec.of(new ChildEntry(changed, read.decided(), read.written(), null)));
   }
 
   /** The reminders and messages in its state. */

@@ -15,7 +15,7 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LifeFacts;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receipt;
-import io.supervised.engine.child.ledger.ReceiptPage;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredOutcomes;
 import io.supervised.engine.child.ledger.StoredValues;
@@ -157,7 +157,7 @@ class StoredLedgerTest {
     Snapshot record = new Snapshot(0, sample("ledger-1.record"));
     assertThat(PendingWork.of(record)).isEqualTo(new PendingWork(7_000, 1, 1));
     assertThat(Ledger.strip(record).isNone()).isTrue();
-    Ledger ledger = Ledger.of(ReceiptPage.inline(record, name -> page));
+    Ledger ledger = Ledger.of(RecordPages.inline(record, name -> page).record());
     assertThat(ledger.messages())
         .extracting(PendingMessage::route)
         .containsExactly(

@@ -180,6 +180,13 @@ public interface BackupLog extends BasicLogger {
   String restoredMeanwhile();
 
   @Message(
+      id = 1499,
+      value =
+          "Nothing was restored, because the backup lacks pages, and the node has not confirmed that it can"
+              + " recover them (%s). Restore through a node of this version")
+  String nodeCannotRecover(String answer);
+
+  @Message(
       id = 7200,
       value =
           "The backup is incomplete, because its node failed: %s. Remove the cause, and take a new backup")

@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.registry.SavedChild;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -8,6 +9,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -23,6 +26,7 @@ public final class BackupReader {
   private final CRC32C checksum = new CRC32C();
   private final DataInputStream file;
   private final int maxChildBytes;
+  private final List<BackupSummary.Gap> gaps = new ArrayList<>();
   private long position;
   private long recordStart;
 
@@ -35,6 +39,7 @@ public final class BackupReader {
 
   /**
    * Passes each child to the consumer, and leaves the stream open. Only a normal return shows that the backup is complete.
+   * A record that lacks pages is {@linkplain RecordPages#salvage salvaged}, and listed in the summary.
    *
    * @throws IllegalArgumentException if the stream is no backup, or is damaged, truncated or of a newer format
    */
@@ -43,7 +48,10 @@ public final class BackupReader {
     return read(source, Integer.MAX_VALUE, consumer);
   }
 
-  /** The same, but refuses a child that is larger than the limit before it is in memory. */
+  /**
+   * The same, but refuses a child of more than twice the limit before it is in memory. A smaller one may be
+   * {@linkplain RestoreBatches#fitted made to fit}.
+   */
   static BackupSummary read(InputStream source, int maxChildBytes, Consumer<SavedChild> consumer)
       throws IOException {
     BackupReader reader = new BackupReader(source, maxChildBytes);
@@ -83,7 +91,7 @@ public final class BackupReader {
       throw BackupLog.LOG.aborted(frame.payload().readUTF());
     }
     require(frame.type() == BackupWriter.TRAILER && file.read() < 0);
-    return new BackupSummary(header, BackupTrailer.read(frame.payload()), children, position);
+    return new BackupSummary(header, BackupTrailer.read(frame.payload()), children, position, gaps);
   }
 
   private SavedChild readChild(WireInput in) throws IOException {
@@ -91,7 +99,11 @@ public final class BackupReader {
     if (!child.isReadable()) {
       throw BackupLog.LOG.newerFormat("the entry at byte " + recordStart);
     }
-    return child;
+    return child.withRecord(record -> {
+      RecordPages.Copy copy = RecordPages.salvage(record);
+      copy.gaps().forEach(gap -> gaps.add(new BackupSummary.Gap(child.name(), gap)));
+      return copy.record();
+    });
   }
 
   private Frame nextFrame() throws IOException {
@@ -99,9 +111,9 @@ public final class BackupReader {
     ByteBuffer prefix = ByteBuffer.wrap(readChecked(PREFIX_BYTES));
     int type = prefix.get();
     int length = prefix.getInt();
-    if (type == BackupWriter.CHILD && length > maxChildBytes) {
+    if (type == BackupWriter.CHILD && length / 2 > maxChildBytes) {
       throw BackupLog.LOG.tooLarge(file.readUTF(), length, maxChildBytes);
-    } else if (length > Math.max(maxChildBytes, MIN_TRAILER_LIMIT)) {
+    } else if (type != BackupWriter.CHILD && length > Math.max(maxChildBytes, MIN_TRAILER_LIMIT)) {
       throw BackupLog.LOG.recordTooLarge(recordStart, length, maxChildBytes);
     }
     return new Frame(type, new WireInput(readChecked(length)));

@@ -1,8 +1,8 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.child.ledger.Ledger;
-import io.supervised.engine.child.ledger.LedgerLog;
-import io.supervised.engine.child.ledger.ReceiptPage;
+import io.supervised.engine.child.ledger.RecordPages;
+import io.supervised.engine.child.ledger.RecordPages.PageGap;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
@@ -55,18 +55,14 @@ final class ChildExporter {
     } else if (state.isEmpty() && entry.history().entity().hasState()) {
       warnings.accept(BackupLog.LOG.stateLost(name));
     }
-    Optional<ChildEntry> whole = state.flatMap(kept -> belongsTo(kept, entry)
-        ? Optional.of(withReceipts(name, segment, kept))
-        : remainderOf(kept));
-    if (whole.filter(ChildExporter::lacksPage).isPresent()) {
-      warnings.accept(LedgerLog.LOG.pageNotSaved(name));
-    }
+    Optional<ChildEntry> whole = state.flatMap(kept ->
+        belongsTo(kept, entry) ? Optional.of(withPages(name, segment, kept)) : remainderOf(kept));
     return saved(name, segment, entry, whole);
   }
 
-  private ChildEntry withReceipts(String name, int segment, ChildEntry state) {
+  private ChildEntry withPages(String name, int segment, ChildEntry state) {
     UUID startId = state.desired().startId();
-    Snapshot whole = ReceiptPage.inline(state.stateOf(startId), page -> {
+    RecordPages.Copy whole = RecordPages.inline(state.stateOf(startId), page -> {
       String key = keys.key(segment, RegistryLookup.pageName(segment, name, page));
       return read(RegistryKey.stateOf(key), name)
           .flatMap(ChildEntry::savedState)
@@ -74,7 +70,10 @@ final class ChildExporter {
           .orElse(Snapshot.NONE)
           .bytes();
     });
-    return withRecord(state, startId, whole);
+    whole.gaps().stream()
+        .filter(PageGap::impairsBackup)
+        .forEach(gap -> warnings.accept(gap.message(name)));
+    return withRecord(state, startId, whole.record());
   }
 
   /** The receipts of a terminated child. Without them, its successor would apply a message again that its sender still has. */
@@ -87,10 +86,6 @@ final class ChildExporter {
   private static ChildEntry withRecord(ChildEntry state, UUID startId, Snapshot record) {
     return new ChildEntry(
         new DesiredState.SavedState(startId, record), state.decided(), state.written(), null);
-  }
-
-  private static boolean lacksPage(ChildEntry state) {
-    return Ledger.refersToPage(state.stateOf(state.desired().startId()));
   }
 
   private Optional<ChildEntry> read(String key, String name) {

@@ -77,7 +77,7 @@ public final class ClusterRestore {
   }
 
   private void checkSize(SavedChild child) {
-    long bytes = RestoreBatches.size(child);
+    long bytes = RestoreBatches.size(RestoreBatches.fitted(child, node));
     if (bytes > node.maxCallBytes()) {
       throw BackupLog.LOG.tooLarge(child.name(), bytes, node.maxCallBytes());
     }

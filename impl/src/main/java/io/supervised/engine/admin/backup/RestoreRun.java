@@ -86,6 +86,10 @@ final class RestoreRun {
     } catch (IOException | SupervisedException failed) {
       throw BackupLog.LOG.interrupted(String.valueOf(failed.getMessage()));
     }
+    for (BackupSummary.Gap gap : summary.gaps()) {
+      warnings.add(gap.message());
+      BackupLog.LOG.warn(gap.message());
+    }
     long restored = summary.children() - skipped;
     BackupLog.LOG.restored(restored, header.cluster(), header.taken(), skipped);
     node.transactionalBeans().map(BackupLog.LOG::rowsNotRestored).ifPresent(notes::add);
@@ -185,7 +189,12 @@ final class RestoreRun {
   }
 
   private RestoreOrder command(SavedChild child, long moves) {
-    return new RestoreOrder(child, id, replaces(child), moves, summary.trailer().round());
+    return new RestoreOrder(
+        RestoreBatches.fitted(child, node),
+        id,
+        replaces(child),
+        moves,
+        summary.trailer().round());
   }
 
   private boolean lacksNode(SavedChild child) {

@@ -4,6 +4,7 @@ import io.supervised.engine.admin.backup.BackupLog;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
 import io.supervised.engine.admin.http.Warning;
+import io.supervised.engine.child.ledger.RecordPages.PageGap;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +68,7 @@ final class BackupCommands {
       }
     }
 
-    final void printSummary(BackupSummary summary) {
+    final void printSummary(BackupSummary summary, List<String> warnings) {
       record Summary(
           String cluster,
           Instant taken,
@@ -83,7 +84,7 @@ final class BackupCommands {
           summary.header().segments(),
           summary.children(),
           summary.bytes(),
-          Warning.of(summary.trailer().warnings()));
+          Warning.of(warnings));
       print(fields);
     }
   }
@@ -113,7 +114,8 @@ final class BackupCommands {
       try {
         download(partial);
         BackupSummary summary = verify(partial);
-        boolean flawless = summary.trailer().warnings().isEmpty();
+        List<String> warnings = summary.warnings(PageGap::impairsBackup);
+        boolean flawless = warnings.isEmpty();
         if (overwrite && flawless) {
           Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
         } else if (overwrite && Files.exists(file)) {
@@ -123,7 +125,7 @@ final class BackupCommands {
         } else {
           Files.move(partial, file);
         }
-        printSummary(summary);
+        printSummary(summary, warnings);
         printNotes();
         return flawless ? ExitCodes.OK : ExitCodes.FAILED;
       } finally {
@@ -200,7 +202,8 @@ final class BackupCommands {
 
     @Override
     public Integer call() throws IOException {
-      printSummary(verify(file));
+      BackupSummary summary = verify(file);
+      printSummary(summary, summary.warnings(any -> true));
       return ExitCodes.OK;
     }
   }
@@ -238,14 +241,35 @@ final class BackupCommands {
     }
 
     private int restore(Path backup) throws IOException {
-      verify(backup);
+      List<BackupSummary.Gap> gaps = verify(backup).gaps();
+      if (!gaps.isEmpty()) {
+        requireRecovery(gaps);
+      }
       String answer;
       try (InputStream content = open(backup)) {
         answer = upload(content);
       }
 
       print(answer);
-      return hasField(answer, "skipped", "0") ? ExitCodes.OK : ExitCodes.FAILED;
+      return hasField(answer, "skipped", "0")
+              && gaps.stream().noneMatch(gap -> gap.kind().isLoss())
+          ? ExitCodes.OK
+          : ExitCodes.FAILED;
+    }
+
+    /** A node of the previous release, which lacks the route for notes, would load the records without their pages. */
+    private void requireRecovery(List<BackupSummary.Gap> gaps) {
+      client().get(Target.of("api", "token")); // a wrong token is reported as such
+      try {
+        client().get(Target.of("api", "backup", "notes"));
+      } catch (CommandFailure failed) {
+        gaps.forEach(gap -> root().err.println(gap.message()));
+        throw failed.exitCode() == ExitCodes.FAILED
+            ? new CommandFailure(
+                ExitCodes.FAILED,
+                BackupLog.LOG.nodeCannotRecover(String.valueOf(failed.getMessage())))
+            : failed;
+      }
     }
 
     private String upload(InputStream content) {

@@ -3,6 +3,7 @@ package io.supervised.engine.admin.operator;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.state.WriteOutcome;
@@ -62,7 +63,9 @@ record UnitEditor(TargetChild child, ChildHost host, Optional<Store> store, Unit
     return Optional.of(true);
   }
 
-  private Optional<Boolean> endIn(Snapshot record, boolean commit) {
+  private Optional<Boolean> endIn(Snapshot stored, boolean commit) {
+    Snapshot record =
+        RecordPages.completeIntent(stored, child.held()::readPage).logged(child.name());
     UnitFacts facts = ledgerOf(record).units();
     UnitFacts.Intent intent = facts.intent();
     Optional<Boolean> done;

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
@@ -102,7 +104,9 @@ public final class StateKeeper {
     }
     synchronized (snapshots) {
       if (!loaded) {
-        Snapshot record = replication.writer().open();
+        StateWriter writer = replication.writer();
+        Snapshot record =
+            RecordPages.completeIntent(writer.open(), writer::readPage).logged(child.childName());
         Ledger saved = ledger.read(record);
         UnitFacts.Intent intent = saved.units().intent();
         checkpoint = intent == null
@@ -113,9 +117,7 @@ public final class StateKeeper {
         if (intent != null) {
           replication.setLock(new UnitLock(intent.id(), intent.creates(), checkpoint, intent));
         }
-        child
-            .creation()
-            .loaded(replication.writer().hasOwnRecord() && (intent == null || !intent.creates()));
+        child.creation().loaded(writer.hasOwnRecord() && (intent == null || !intent.creates()));
         if (intent != null) {
           child.creation().promise();
         }
@@ -403,15 +405,31 @@ public final class StateKeeper {
   /** Keeps or undoes the changes of the unit, without writing. Called in the child's turn; false if the checkpoint is final, so that the next activation must do it. */
   public boolean unlock(boolean commit) {
     Snapshot next = requireNonNull(unitLock()).recordAfter(commit, checkpoint);
-    boolean differs = !next.hasSameContent(checkpoint);
-    if (differs ? !setCheckpoint(next) : frozen) {
+    if (!next.hasSameContent(checkpoint)) {
+      return unlockAt(next);
+    } else if (frozen) {
       return false;
     }
     replication.setLock(null);
-    if (differs) {
-      rollBack(next);
-    }
     return true;
+  }
+
+  /** After a failure, the final checkpoint has either the intent or its outcome, but never the instance's old state. */
+  private boolean unlockAt(Snapshot next) {
+    try {
+      var unused = ledger.read(next); // an unreadable record must not replace the intent
+      if (!setCheckpoint(next)) {
+        return false;
+      }
+      replication.setLock(null);
+      rollBack(next);
+      return true;
+    } catch (RuntimeException | Error failed) {
+      freeze();
+      LedgerLog.LOG.outcomeNotApplied(child.childName(), failed);
+      child.reload();
+      return false;
+    }
   }
 
   // ---- writes

@@ -305,6 +305,18 @@ public final class Backlog {
         .toList();
   }
 
+  /** As {@link #basedOn}, for a page whose entries were read from other bytes. */
+  Backlog asChangesOf(BacklogPage base) {
+    Backlog next =
+        base.content().basedOn(base).without(each -> find(each.label()).isEmpty());
+    for (PendingMessage each : all()) {
+      if (next.current(each).filter(each::hasSameContent).isEmpty()) {
+        next = next.put(each);
+      }
+    }
+    return next;
+  }
+
   /** The same entries, stored as changes of a page, or entirely in the record if it is null. */
   public Backlog basedOn(@Nullable BacklogPage base) {
     Backlog next = copy();

@@ -38,7 +38,7 @@ public record Ledger(
 
   /** Reads a record that needs no page, such as one of a backup. */
   public static Ledger of(Snapshot record) {
-    return of(record, slot -> new byte[0], null);
+    return of(record, RecordPages.NO_PAGES, null);
   }
 
   /**
@@ -88,7 +88,7 @@ public record Ledger(
   }
 
   /** Reads the record without its page. Empty if it is damaged, which its activation reports. */
-  private static Ledger withoutPage(Snapshot record) {
+  static Ledger withoutPage(Snapshot record) {
     byte[] section = LedgerSection.of(record);
     try {
       return section == null
@@ -106,11 +106,6 @@ public record Ledger(
     return !work.isNone()
         && !ledger.terminating
         && ((work.messages() == 0 && !work.inUnit()) || !ledger.reminders().isEmpty());
-  }
-
-  /** Whether a record is incomplete without its {@link BacklogPage}. */
-  public static boolean refersToPage(Snapshot record) {
-    return withoutPage(record).backlog.page() != null;
   }
 
   /** The bean's state alone. */

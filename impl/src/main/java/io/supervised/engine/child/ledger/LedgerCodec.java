@@ -48,6 +48,10 @@ final class LedgerCodec {
   }
 
   static byte[] write(Ledger ledger) {
+    return write(ledger, ledger.work());
+  }
+
+  static byte[] write(Ledger ledger, PendingWork work) {
     BacklogPage page = ledger.backlog().page();
     List<PendingMessage> changed = ledger.backlog().changed();
     LifeFacts life = ledger.life();
@@ -59,7 +63,7 @@ final class LedgerCodec {
     int format = page == null ? own : Math.max(own, Math.max(FORMAT_2, page.format()));
     boolean extended = format > FORMAT_1;
     return WireOutput.encode(out -> {
-      ledger.work().write(out);
+      work.write(out);
       out.writeByte(format);
       if (extended) {
         out.writeBoolean(ledger.terminating());

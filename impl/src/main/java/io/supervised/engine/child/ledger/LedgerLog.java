@@ -201,7 +201,8 @@ public interface LedgerLog extends BasicLogger {
       id = 3521,
       value =
           "%d pages of idempotency keys or message receipts are missing, most recently of child '%s',"
-              + " so duplicates of keyed calls may run again. Check whether the store has lost entries")
+              + " so duplicates of keyed calls may run again. Check whether the store has lost entries, or"
+              + " 0.1.0-M6 has moved or restored the child during a unit of work")
   String pagesLost(long count, String child);
 
   @Message(
@@ -294,9 +295,10 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 4309,
       value =
-          "The page with the reminders and messages of child '%s' is missing, so the child cannot"
-              + " start from this backup. Repeat the backup, and check whether the store has lost entries")
-  String pageNotSaved(String child);
+          "The page with the older reminders and messages of child '%s' is missing, so the child cannot start,"
+              + " and a restore brings back only the recent ones. Use an earlier backup, and check whether the store"
+              + " has lost entries")
+  String backlogLost(String child);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -305,6 +307,38 @@ public interface LedgerLog extends BasicLogger {
           "Child '%s' was terminated with pending reminders, which are deleted with it. If that is intended, cancel"
               + " them first, or let the child terminate itself")
   void remindersDeleted(String child);
+
+  @Message(
+      id = 4311,
+      value =
+          "The open unit of work of entity '%s' lacks pages of idempotency keys or message receipts, which"
+              + " 0.1.0-M6 left out of backups and moves. This version recovers them from the entity's record."
+              + " Take a new backup with this version")
+  String receiptsRebuilt(String child);
+
+  @Message(
+      id = 4312,
+      value =
+          "The open unit of work of entity '%s' lacks the page of reminders and messages, which 0.1.0-M6 left"
+              + " out of backups and moves. This version recovers them from the entity's record, but a reminder that"
+              + " the unit has cancelled may return. Check the entity with 'deliveries', and take a new backup")
+  String backlogRebuilt(String child);
+
+  @Message(
+      id = 4313,
+      value =
+          "Pages of idempotency keys or message receipts of child '%s' are lost, so duplicates of its older keyed"
+              + " calls may run again. Check whether the store has lost entries, or 0.1.0-M6 has moved or restored the"
+              + " child during a unit of work")
+  String receiptsLost(String child);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 4314,
+      value =
+          "Entity '%s' cannot apply the outcome of its unit of work. It stays locked, restarts and tries again."
+              + " Remove the cause that follows")
+  void outcomeNotApplied(String child, @Cause Throwable cause);
 
   @Message(
       id = 4400,

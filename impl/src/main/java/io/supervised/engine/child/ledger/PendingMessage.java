@@ -127,6 +127,11 @@ public record PendingMessage(
     return new PendingMessage(id, route, due, other.type, other.payload, progress);
   }
 
+  boolean hasSameContent(PendingMessage other) {
+    return Arrays.equals(payload, other.payload)
+        && other.equals(new PendingMessage(id, route, time, type, other.payload, attempts));
+  }
+
   long period() {
     return route instanceof Route.ToSelf self ? self.fixedRate() : 0;
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.ledger;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -32,6 +33,19 @@ public final class ReceiptArchive {
     void evicted(int receipts);
 
     void missing(int pages);
+  }
+
+  /** How long a child retains the receipts of one kind, and how many bytes of them. */
+  private record ReceiptRetention(long millis, int maxBytes) {
+
+    private static final long SENDER_MILLIS = Duration.ofDays(30).toMillis();
+
+    static ReceiptRetention of(ReceiptKind kind, DeliveryRules rules) {
+      return kind == ReceiptKind.KEY
+          ? new ReceiptRetention(rules.keyRetention(), rules.maxKeyBytes())
+          : new ReceiptRetention(
+              SENDER_MILLIS, Math.max(rules.maxKeyBytes(), DeliveryRules.DEFAULT.maxKeyBytes()));
+    }
   }
 
   private final ReceiptKind kind;
@@ -78,7 +92,7 @@ public final class ReceiptArchive {
   public void compact(RecentReceipts log, long now) {
     long expiry = now - retention.millis();
     boolean full = log.tail().length >= PAGE_BYTES;
-    if (!full && (pages.isEmpty() || log.chain().newest() >= expiry)) {
+    if (!full && (log.chain().pages() == 0 || log.chain().newest() >= expiry)) {
       return;
     }
     List<Receipt> archived = full ? log.receipts() : List.of();

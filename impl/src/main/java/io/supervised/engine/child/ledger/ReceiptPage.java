@@ -1,8 +1,5 @@
 package io.supervised.engine.child.ledger;
 
-import io.supervised.engine.codec.UnreadableStateException;
-import io.supervised.engine.codec.snapshot.Snapshot;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -60,32 +57,5 @@ public record ReceiptPage(int slot, byte[] bytes) {
       pages.addFirst(page);
     }
     return pages;
-  }
-
-  /**
-   * Returns a record that contains all its receipts, for a backup or another segment. The child writes new pages when it next uses them.
-   *
-   * @param reader returns the bytes of a page by its name, or none
-   */
-  public static Snapshot inline(Snapshot record, Function<String, byte[]> reader) {
-    Ledger ledger;
-    try {
-      ledger = Ledger.of(record, reader, null).with(backlog -> backlog.basedOn(null));
-    } catch (UnreadableStateException reportedByActivation) {
-      return record;
-    }
-    for (ReceiptKind kind : ReceiptKind.values()) {
-      RecentReceipts log = ledger.log(kind);
-      Deque<ReceiptPage> pages = load(kind, log.chain(), reader);
-      ByteArrayOutputStream all = new ByteArrayOutputStream();
-      pages.forEach(page -> all.write(page.bytes, HEADER, page.bytes.length - HEADER));
-      all.writeBytes(log.tail());
-      // Pages that are missing here stay missing, so that the child reports them.
-      RecentReceipts.Chain missing = new RecentReceipts.Chain(
-          0, log.chain().pages() - pages.size(), 0, log.chain().newest());
-      ledger =
-          ledger.with(kind, new RecentReceipts(missing, log.forgottenUntil(), all.toByteArray()));
-    }
-    return ledger.replaceIn(record);
   }
 }

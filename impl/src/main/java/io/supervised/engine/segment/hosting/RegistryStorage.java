@@ -5,10 +5,12 @@ import io.supervised.Token;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.child.unique.Claim;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.replica.WriteRule;
@@ -497,6 +499,13 @@ final class RegistryStorage implements SegmentStorage {
         .map(row ->
             states.replicate(row, segment.supervisor().nextVersion(), () -> isMoving(child, to)))
         .orElse(CompletableFuture.completedStage(true))
+        .thenCompose(replicated ->
+            replicated && !FormatLevels.allHave(state.get().members(), RecordPages.LEVEL)
+                ? states.inlineForEarlierRelease(
+                    child,
+                    segment.supervisor().nextVersion(),
+                    () -> segment.supervisor().mayDecide() && isMoving(child, to))
+                : CompletableFuture.completedStage(replicated))
         .thenAccept(replicated -> {
           Consumer<Boolean> arrived =
               done -> segment.supervisor().onHandoffResult(child, to.moves(), done);

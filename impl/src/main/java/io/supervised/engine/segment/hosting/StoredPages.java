@@ -1,9 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.base.retry.Backoff;
-import io.supervised.engine.child.ledger.BacklogPage;
-import io.supervised.engine.child.ledger.ReceiptKind;
-import io.supervised.engine.child.ledger.ReceiptPage;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
@@ -33,20 +31,16 @@ record StoredPages(
     return new RegistryLookup(registry, reader::homeOf).page(segment, child, page);
   }
 
-  /** The state with all its receipts, for another segment. */
+  /** The state with the content of its pages, for another segment. */
   DesiredState.SavedState inline(DesiredState.SavedState kept) {
     return new DesiredState.SavedState(
-        kept.startId(), ReceiptPage.inline(kept.state(), this::read));
+        kept.startId(), RecordPages.inline(kept.state(), this::read).logged(child));
   }
 
   /** Removes the pages that a horizon hides, in the background, and repeats that until the data grid and the database have none. */
   void removeBefore(TombstoneHorizon horizon) {
     threads.read(
-        () -> Stream.concat(
-                Stream.of(ReceiptKind.values())
-                    .flatMap(kind -> keys(Stream.iterate(0, slot -> slot + 1).map(kind::page))),
-                keys(BacklogPage.SLOTS.stream()))
-            .toList(),
+        () -> RecordPages.slots().flatMap(this::keys).toList(),
         keys -> remove(keys, horizon, 1),
         failed -> retry(() -> removeBefore(horizon), Backoff.PERSISTENT.millis(), failed));
   }
@@ -75,10 +69,7 @@ record StoredPages(
 
   /** The keys at which a search for pages begins. */
   Stream<String> firstKeys() {
-    return Stream.concat(
-            Stream.of(ReceiptKind.values()).map(kind -> kind.page(0)),
-            BacklogPage.SLOTS.stream().limit(1))
-        .map(this::key);
+    return RecordPages.slots().flatMap(series -> series.limit(1)).map(this::key);
   }
 
   private Stream<String> keys(Stream<String> pages) {

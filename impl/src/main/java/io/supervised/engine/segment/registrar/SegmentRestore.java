@@ -3,6 +3,7 @@ package io.supervised.engine.segment.registrar;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
@@ -63,7 +64,11 @@ record SegmentRestore(SegmentSupervisor segment) {
     } else if (present != null) {
       return Reply.unsettled();
     }
-    Optional<DesiredState.SavedState> state = order.child().readState();
+    Optional<DesiredState.SavedState> state = order
+        .child()
+        .withRecord(
+            record -> RecordPages.completeIntent(record, RecordPages.NO_PAGES).record())
+        .readState();
     if (known == null
         && order.child().desired() instanceof DesiredState.Passivated
         && segment.context().storage().mayArchive(name)) {

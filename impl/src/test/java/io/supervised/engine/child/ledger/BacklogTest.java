@@ -165,8 +165,9 @@ class BacklogTest {
   void a_record_is_unreadable_without_its_page_and_complete_once_inlined() {
     Backlog first = paged(Backlog.EMPTY.put(reminder(1, "r")));
     Snapshot record = recordOf(first);
-    assertThat(Ledger.refersToPage(record)).isTrue();
-    assertThat(Ledger.of(ReceiptPage.inline(record, pages::get)).messages()).hasSize(1);
+    assertThat(RecordPages.namesIn(record)).containsExactly("m0");
+    assertThat(Ledger.of(RecordPages.inline(record, pages::get).record()).messages())
+        .hasSize(1);
 
     var unused = paged(paged(first)); // reuses the slot
     assertThatThrownBy(() -> Ledger.of(record, pages::get, null)).hasMessageContaining("SUPV03514");

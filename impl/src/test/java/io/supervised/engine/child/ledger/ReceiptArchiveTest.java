@@ -112,12 +112,22 @@ class ReceiptArchiveTest implements ReceiptArchive.Storage {
   void a_missing_page_is_reported_also_after_a_backup() {
     add(open(1 << 20), 1, 200);
     pages.remove("k0");
-    log = Ledger.of(ReceiptPage.inline(
-            Ledger.EMPTY.with(ReceiptKind.KEY, log).replaceIn(Snapshot.NONE), this::read))
+    log = Ledger.of(RecordPages.inline(
+                Ledger.EMPTY.with(ReceiptKind.KEY, log).replaceIn(Snapshot.NONE), this::read)
+            .record())
         .keys();
     pages.clear();
     assertThat(retained(200)).isEqualTo(200 - 48);
     assertThat(missing).isEqualTo(1);
     assertThat(open(1 << 20).mayHaveForgotten(48)).isTrue();
+  }
+
+  @Test
+  void missing_pages_are_no_longer_reported_once_their_receipts_have_expired() {
+    add(open(1 << 20), 1, 50);
+    pages.clear();
+    open(1 << 20).compact(log, 200_000);
+    assertThat(open(1 << 20).mayHaveForgotten(48)).isTrue();
+    assertThat(missing).isEqualTo(1);
   }
 }
