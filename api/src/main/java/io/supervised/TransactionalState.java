@@ -32,6 +32,10 @@ import java.lang.annotation.Target;
  *
  * <p>The annotation implies {@link Durability#EACH_CALL}, which also covers changes outside transactions. If the state cannot be written, the
  * transaction rolls back and the caller gets the cause. A child cannot start while the database is unavailable.
+ *
+ * <p>The node reads the state's row after each commit, and follows it whatever the transaction manager reports. The
+ * caller gets an {@link OutcomeUnknownException} if the row cannot be read, or has a commit that was reported as
+ * failed. Back up the whole database with its own tools, because a backup of the children lacks the application's rows.
  */
 @Documented
 @Inherited

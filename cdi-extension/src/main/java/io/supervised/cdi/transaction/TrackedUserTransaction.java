@@ -7,6 +7,7 @@ import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
+import org.jspecify.annotations.Nullable;
 
 /** Replaces the {@link UserTransaction} in a field of a child, and reports the transactions that its methods demarcate. */
 record TrackedUserTransaction(UserTransaction delegate, TransactionRegistry registry)
@@ -27,9 +28,11 @@ record TrackedUserTransaction(UserTransaction delegate, TransactionRegistry regi
     prepare();
     try {
       delegate.commit();
-    } finally {
-      settle();
+    } catch (Exception | Error failed) {
+      settle(failed);
+      throw failed;
     }
+    settle(null);
   }
 
   private void prepare() throws RollbackException, SystemException {
@@ -51,14 +54,14 @@ record TrackedUserTransaction(UserTransaction delegate, TransactionRegistry regi
     try {
       delegate.rollback();
     } finally {
-      settle();
+      settle(null);
     }
   }
 
-  private static void settle() {
+  private static void settle(@Nullable Throwable thrown) {
     CallTransactions call = CallTransactions.current();
     if (call != null) {
-      call.settle();
+      call.settle(thrown);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import static io.supervised.cdi.transaction.JtaDatabase.MANAGER;
 import static io.supervised.engine.testing.BackupCluster.command;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,20 +28,12 @@ import jakarta.enterprise.context.SessionScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.transaction.RollbackException;
-import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.Transaction;
-import jakarta.transaction.TransactionManager;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -62,10 +55,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("nodes")
 @Tag("proves:units")
 class UnitsWithRowsTest {
-  private static final TransactionManager MANAGER =
-      com.arjuna.ats.jta.TransactionManager.transactionManager();
   private static final TestDatabase DATABASE = new TestDatabase();
-  private static final Map<Transaction, Connection> ENLISTED = new ConcurrentHashMap<>();
+  private static final JtaDatabase ROWS = new JtaDatabase(DATABASE.source()::getConnection);
   private static final Set<String> CANNOT_START = ConcurrentHashMap.newKeySet();
   private static final Set<String> FAILED = ConcurrentHashMap.newKeySet();
   private static volatile Runnable step = () -> {};
@@ -86,48 +77,18 @@ class UnitsWithRowsTest {
     @Produces
     @Named("store")
     DataSource source() {
-      return TestDatabase.sourceOf(UnitsWithRowsTest::connection);
+      return ROWS.source();
     }
   }
 
-  /** As the data source of a server, which shares one connection within a transaction. */
-  private static Connection connection() throws SQLException {
-    try {
-      Transaction transaction = MANAGER.getTransaction();
-      if (transaction == null || transaction.getStatus() != Status.STATUS_ACTIVE) {
-        return DATABASE.source().getConnection();
-      } else if (!ENLISTED.containsKey(transaction)) {
-        Connection real = DATABASE.source().getConnection();
-        real.setAutoCommit(false);
-        ENLISTED.put(transaction, real);
-        transaction.registerSynchronization(new Completion(real, false));
-      }
-      return TestDatabase.overriding(ENLISTED.get(transaction), "close", shared -> {});
-    } catch (SystemException | RollbackException failed) {
-      throw new SQLException(failed);
-    }
-  }
-
-  private record Completion(Connection connection, boolean veto) implements Synchronization {
+  private static class Veto implements Synchronization {
     @Override
     public void beforeCompletion() {
-      if (veto) {
-        throw new IllegalStateException("duplicate key");
-      }
+      throw new IllegalStateException("duplicate key");
     }
 
     @Override
-    public void afterCompletion(int status) {
-      try (connection) {
-        if (status == Status.STATUS_COMMITTED) {
-          connection.commit();
-        } else {
-          connection.rollback();
-        }
-      } catch (SQLException failed) {
-        throw new IllegalStateException(failed);
-      }
-    }
+    public void afterCompletion(int status) {}
   }
 
   @TransactionalState
@@ -146,22 +107,14 @@ class UnitsWithRowsTest {
     @Transactional
     void pay(Ending ending) throws Exception {
       paid++;
-      try (Connection connection = connection();
-          PreparedStatement insert =
-              connection.prepareStatement("INSERT INTO payment VALUES (?)")) {
-        insert.setString(1, self.id());
-        insert.executeUpdate();
-      }
+      ROWS.execute("INSERT INTO payment VALUES (?)", self.id());
       step.run();
       wallets.get(self.id()).add(1);
       switch (ending) {
         case EXCEPTION -> throw new IllegalArgumentException();
         case CHECKED_EXCEPTION -> throw new IOException();
         case ROLLBACK_ONLY -> MANAGER.setRollbackOnly();
-        case FAILED_COMMIT ->
-          MANAGER
-              .getTransaction()
-              .registerSynchronization(new Completion(DATABASE.source().getConnection(), true));
+        case FAILED_COMMIT -> MANAGER.getTransaction().registerSynchronization(new Veto());
         case TRANSACTIONAL_PARTICIPANT -> wallets.get(self.id()).addWithRows();
         case COMMIT -> {}
       }
@@ -263,15 +216,9 @@ class UnitsWithRowsTest {
 
   private static void assertPayments(String id, int expected) throws SQLException {
     Entities<Invoice> invoices = node.entities(Invoice.class);
-    try (Connection connection = connection();
-        PreparedStatement count =
-            connection.prepareStatement("SELECT COUNT(*) FROM payment WHERE invoice = ?")) {
-      count.setString(1, id);
-      try (ResultSet row = count.executeQuery()) {
-        assertThat(row.next()).isTrue();
-        assertThat(row.getInt(1)).as("rows").isEqualTo(expected);
-      }
-    }
+    assertThat(ROWS.execute("SELECT COUNT(*) FROM payment WHERE invoice = ?", id))
+        .as("rows")
+        .isEqualTo(expected);
     assertThat(wallet(id).add(0)).as("participant").isEqualTo(expected);
     assertThat(invoices.get(id).paid()).as("coordinator").isEqualTo(expected);
     node.restartChild("invoice/" + id);

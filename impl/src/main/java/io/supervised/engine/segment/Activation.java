@@ -518,6 +518,10 @@ public final class Activation {
             .bean(record.spec())
             .filter(bean -> bean.policy().onDemand().isPresent())
             .filter(bean -> cause != StartCause.OTHER || !bean.hasOwnWork())
+            // Only its row can tell whether it was created, and a passivated entity counts as
+            // existing.
+            .filter(
+                bean -> cause != StartCause.OTHER || !unreported || !bean.hasTransactionalState())
             .isPresent();
   }
 

@@ -313,7 +313,11 @@ final class CommittingInstance implements ForwardingInstance, DeliveryContext, U
 
   @Override
   public RuntimeException outcomeUnknown(String why) {
-    RuntimeException unknown = ChildLog.LOG.notReplicated(childName(), child.node(), why);
+    return unconfirmed(ChildLog.LOG.notReplicated(childName(), child.node(), why));
+  }
+
+  @Override
+  public RuntimeException unconfirmed(RuntimeException unknown) {
     host.deliveries().markUnconfirmed(unknown);
     return unknown;
   }

@@ -45,6 +45,9 @@ public final class CallCommit {
   /** The transactional method that has ended last. */
   private @Nullable Method ended;
 
+  /** Whether the call fails because the state row has not confirmed the reported outcome of its transaction. */
+  private boolean corrected;
+
   /** The code of a call. */
   @FunctionalInterface
   public interface Invocation {
@@ -103,6 +106,7 @@ public final class CallCommit {
         pending = true;
         return committed;
       }
+      failIfMisreported(null);
       apply(result, null);
       return reply(result);
     } finally {
@@ -126,7 +130,24 @@ public final class CallCommit {
     }
   }
 
+  /** Ends the call with what its transactions have really committed, and throws, if its own ending would mislead. */
+  private void failIfMisreported(@Nullable Throwable thrown) {
+    RuntimeException correction = transactions == null ? null : transactions.correction(thrown);
+    if (correction != null) {
+      corrected = true;
+      if (!isInDoubt()) {
+        finish(null, correction);
+      }
+      throw correction;
+    }
+  }
+
+  private boolean isInDoubt() {
+    return transactions != null && transactions.isInDoubt();
+  }
+
   private void fail(Throwable thrown) {
+    failIfMisreported(thrown);
     if (!isCrash(thrown)) {
       finish(null, thrown);
       return;
@@ -203,6 +224,7 @@ public final class CallCommit {
     }
     Throwable failure = thrown != null ? thrown : objectionToStage();
     try {
+      failIfMisreported(failure);
       finish(value, failure);
     } catch (RuntimeException | Error unsaved) {
       end();
@@ -360,7 +382,7 @@ public final class CallCommit {
     if (receipt != null) {
       child.requireKeeper().snapshotLock().release();
     }
-    if (creates && child.creation().isPending() && !child.isLocked()) {
+    if (creates && child.creation().isPending() && !child.isLocked() && !isInDoubt()) {
       child.terminate(); // if that fails, it ends as an idle child
     }
   }
@@ -422,6 +444,7 @@ public final class CallCommit {
   /** Whether a failure returns the running instance to its state before the call. */
   private boolean isReversed(Throwable thrown) {
     return mode.atomic()
+        || (corrected && !sharedTurn)
         || (isRefusal(thrown)
             && !sharedTurn
             && child.requireKeeper().isCurrent()

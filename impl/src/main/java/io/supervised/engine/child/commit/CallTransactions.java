@@ -1,5 +1,6 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.TransactionalWriter;
 import io.supervised.engine.child.state.WriteOutcome;
@@ -22,8 +23,11 @@ public final class CallTransactions {
   private @Nullable Snapshot lastCommitted;
   private boolean reentered;
 
-  /** The state that the open transaction has written to the state row. */
-  private @Nullable Snapshot prepared;
+  /** The write of the open transaction to the state row, until its outcome is read. */
+  private TransactionalWriter.@Nullable RowWrite prepared;
+
+  /** The outcome of the last such write, for as long as it can affect what the caller is told. */
+  private @Nullable RowVerdict verdict;
 
   CallTransactions(CommitContext child, CallCommit call, boolean atomic) {
     this.child = child;
@@ -71,6 +75,9 @@ public final class CallTransactions {
   /** A transactional method has ended, and {@link #prepare} follows. If it is the called one, its transaction commits the outcome with the receipt. */
   public void methodEnded(Method method, @Nullable Object result, @Nullable Throwable thrown) {
     call.methodEnded(method, result, thrown);
+    if (open != null && thrown != null) {
+      open.methodThrew(thrown);
+    }
   }
 
   /** Whether any exception of the method must roll its transaction back. */
@@ -90,7 +97,7 @@ public final class CallTransactions {
    */
   public void begin(Transaction transaction, boolean midCall) {
     call.beginTransaction(midCall);
-    settle();
+    settle(null);
     call.events().beginTransaction(midCall);
     if (!call.isExemptFromRollback()) {
       withoutTracking(() -> savepoint = midCall ? presentState() : keeper().savepoint());
@@ -134,36 +141,63 @@ public final class CallTransactions {
           .replication()
           .writeAndAwait(); // or a concurrent read would write the old state with a later
       // version
-      row.writeInTransaction(state);
-      prepared = state;
+      prepared = row.writeInTransaction(state);
     }
   }
 
-  /** A commit whose connection broke is reported as failed, although the database may have applied it. The row decides. */
   private Transaction.Outcome outcome(@Nullable Throwable thrown) {
-    Transaction.Outcome reported = open == null ? Transaction.Outcome.ACTIVE : open.outcome(thrown);
-    Snapshot written = prepared;
-    if (reported == Transaction.Outcome.ACTIVE || written == null) {
-      return reported;
+    if (thrown != null || !isActive()) {
+      readVerdict(thrown);
     }
-    prepared = null;
-    try {
-      return reported == Transaction.Outcome.COMMITTED
-              || keeper().replication().writer().open().hasSameContent(written)
-          ? Transaction.Outcome.COMMITTED
-          : reported;
-    } catch (RuntimeException unreadable) {
-      ChildLog.LOG.inDoubt(child.childName(), unreadable);
-      keeper().discard();
-      child.reload();
-      return reported;
+    return open == null ? Transaction.Outcome.ACTIVE : open.outcome(thrown);
+  }
+
+  private void readVerdict(@Nullable Throwable thrown) {
+    if (open != null && prepared != null) {
+      verdict = RowVerdict.read(child, prepared, open, thrown);
+      open = verdict;
+      prepared = null;
     }
   }
 
-  /** Applies the outcome of a completed transaction while the call continues. Throws if the instance cannot be rolled back. */
-  public void settle() {
+  /** The method or its stage has ended. Returns the exception that replaces a misleading result or exception, or null. */
+  @Nullable
+  RuntimeException correction(@Nullable Throwable thrown) {
+    readVerdict(thrown);
+    return verdict == null || thrown instanceof Error || (verdict.committed() && thrown == null)
+        ? null
+        : verdict.correction(child, thrown);
+  }
+
+  /** Whether the database may have committed a transaction of which this activation will not learn. */
+  boolean isInDoubt() {
+    return verdict != null && verdict.inDoubt();
+  }
+
+  /**
+   * Applies the outcome of a completed transaction while the call continues. Throws if the instance cannot be rolled
+   * back, or the state row does not confirm the report of the transaction manager. If the transaction may have committed
+   * nevertheless, each later one of the call fails too, because it could be a repetition.
+   *
+   * @param thrown what the commit has thrown, if that is known
+   */
+  public void settle(@Nullable Throwable thrown) {
+    applyOutcome(thrown);
+    if (verdict == null) {
+      return;
+    }
+    RuntimeException correction = verdict.correction(child, thrown);
+    if (!(correction instanceof OutcomeUnknownException)) {
+      verdict = null;
+    }
+    if (correction != null) {
+      throw correction;
+    }
+  }
+
+  private void applyOutcome(@Nullable Throwable thrown) {
     withoutTracking(() -> {
-      Snapshot target = rollbackTarget(null, true);
+      Snapshot target = rollbackTarget(thrown, true);
       if (target != null) {
         if (!keeper().restoreInPlace(target)) {
           throw ChildLog.LOG.notRestoredInPlace(child.childName());

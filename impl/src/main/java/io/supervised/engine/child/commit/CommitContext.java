@@ -86,6 +86,9 @@ public interface CommitContext {
   /** The exception for a call that ran but whose state may be lost. */
   RuntimeException outcomeUnknown(String why);
 
+  /** Marks and returns an exception after which a keyed call or a delivery is repeated, and does not count as failed. */
+  RuntimeException unconfirmed(RuntimeException unknown);
+
   /** Ends the activation, without counting a crash, so that the next one reads the saved state. */
   void reload();
 

@@ -13,9 +13,12 @@ public interface Transaction {
   }
 
   /**
-   * The outcome so far.
+   * The outcome so far. A commit that has failed in any way counts as a rollback.
    *
    * @param thrown what the call has thrown, if anything
    */
   Outcome outcome(@Nullable Throwable thrown);
+
+  /** The method has thrown before the commit, so this exception says nothing about the commit. */
+  default void methodThrew(Throwable thrown) {}
 }

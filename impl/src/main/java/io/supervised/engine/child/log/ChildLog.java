@@ -296,6 +296,35 @@ public interface ChildLog extends BasicLogger {
   void inDoubt(String child, @Cause Throwable cause);
 
   @Message(
+      id = 1607,
+      value =
+          "A transaction of child '%s' was rolled back with its state: the database has not committed it,"
+              + " although the transaction manager has reported no rollback. Check the logs of both, and repeat the call")
+  SupervisedException notCommitted(String child, @Cause @Nullable Throwable thrown);
+
+  @Message(
+      id = 1608,
+      value =
+          "The database has committed the state and the rows of child '%s', but the transaction manager has"
+              + " reported a failure, so the outcome at other resources is unknown. Repeat the call only if it is idempotent")
+  OutcomeUnknownException committedDespiteFailure(String child);
+
+  @Message(
+      id = 1609,
+      value =
+          "The database has not confirmed the outcome of a transaction of child '%s'. Its state and its rows"
+              + " take effect together or not at all. Repeat the call only if it is idempotent")
+  OutcomeUnknownException commitUnknown(String child);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1610,
+      value =
+          "The database has committed a transaction of child '%s' that the transaction manager has reported as"
+              + " failed. The child keeps its changes. Check any other resource of that transaction")
+  void commitMisreported(String child, @Cause @Nullable Throwable thrown);
+
+  @Message(
       id = 1051,
       value =
           "The call to child '%s' ran, but the store has not confirmed its state (supervised.store.on-failure=refuse)."

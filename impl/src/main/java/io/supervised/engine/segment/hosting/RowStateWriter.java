@@ -35,8 +35,11 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, UUID startId)
   }
 
   @Override
-  public void writeInTransaction(Snapshot state) {
-    row.writeInTransaction(reserve(state));
+  public RowWrite writeInTransaction(Snapshot state) {
+    ChildEntry written = reserve(state);
+    row.writeInTransaction(written);
+    return reported -> row.isCommitted(
+        written, reported, () -> reserve(Snapshot.NONE).written(), grid::storedState);
   }
 
   private ChildEntry reserve(Snapshot state) {

@@ -9,12 +9,17 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.table.TransactionalRows;
 import io.supervised.engine.segment.SegmentLog;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The database row of a state that is written in the application's transactions. Its version fences previous writers. All methods block. */
 record StateRow(TransactionalRows rows, String key, String child) {
+  /** The failure that has broken a commit has often broken other connections of the pool too. */
+  private static final int ATTEMPTS = 3;
+
   /**
    * Gives the row a new version, so that no transaction with an older one can commit. Waits for one that has already written the row.
    *
@@ -25,19 +30,61 @@ record StateRow(TransactionalRows rows, String key, String child) {
     try {
       while (true) {
         byte[] row = rows.read(key);
-        Optional<ChildEntry> newest = newer(row, replicated);
-        DesiredState state = newest
-            .map(ChildEntry::desired)
-            .orElse(new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE));
-        ChildEntry claimed = new ChildEntry(state, version, version, null);
-        if (newest.filter(entry -> entry.isNewerThan(claimed)).isPresent()) {
-          throw SegmentLog.LOG.fenced(child);
-        } else if (rows.replace(key, row, EntryCodec.of(claimed))) {
+        ChildEntry claimed = withVersion(version, newer(row, replicated));
+        if (rows.replace(key, row, EntryCodec.of(claimed))) {
           return claimed;
         }
       }
     } catch (SQLException failed) {
       throw SegmentLog.LOG.rowFailed(child, String.valueOf(failed.getMessage()));
+    }
+  }
+
+  private ChildEntry withVersion(Version version, Optional<ChildEntry> newest) {
+    DesiredState state = newest
+        .map(ChildEntry::desired)
+        .orElse(new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE));
+    ChildEntry claimed = new ChildEntry(state, version, version, null);
+    if (newest.filter(entry -> entry.isNewerThan(claimed)).isPresent()) {
+      throw SegmentLog.LOG.fenced(child);
+    }
+    return claimed;
+  }
+
+  /**
+   * Whether the transaction that has written an entry has committed. The version tells, because a transaction may leave
+   * the state unchanged. An older row is claimed, which waits for a commit that is still in progress.
+   *
+   * @param reported whether the transaction manager has reported a commit, which one read then confirms
+   */
+  boolean isCommitted(
+      ChildEntry written,
+      boolean reported,
+      Supplier<Version> versions,
+      Supplier<Optional<ChildEntry>> replicated) {
+    Version fence = null;
+    for (int failures = 0; ; ) {
+      try {
+        byte[] row = rows.read(key);
+        ChildEntry stored = newer(row, Optional.empty()).orElse(null);
+        if (row == null || stored == null || written.isNewerThan(stored)) {
+          fence = Objects.requireNonNullElseGet(fence, versions);
+          if (rows.replace(
+              key, row, EntryCodec.of(withVersion(fence, newer(row, replicated.get()))))) {
+            return false;
+          }
+        } else if (stored.written().equals(fence)) {
+          return false; // the reply to the claim was lost
+        } else if (stored.isNewerThan(written) && (!reported || fence != null)) {
+          throw SegmentLog.LOG.fenced(child);
+        } else if (reported || rows.replace(key, row, row)) { // a pool may read uncommitted rows
+          return true;
+        }
+      } catch (SQLException failed) {
+        if (++failures == ATTEMPTS || Thread.currentThread().isInterrupted()) {
+          throw SegmentLog.LOG.rowFailed(child, String.valueOf(failed.getMessage()));
+        }
+      }
     }
   }
 

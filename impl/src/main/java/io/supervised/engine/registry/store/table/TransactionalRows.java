@@ -90,7 +90,7 @@ public final class TransactionalRows {
 
   private <V> V inOwnTransaction(TransactionRunner.Work<V> work) throws SQLException {
     try {
-      return transactions.withoutSetup(limit, work);
+      return transactions.inAnyMode(limit, work);
     } catch (Exception failed) {
       if (failed instanceof InterruptedException) {
         Thread.currentThread().interrupt();
