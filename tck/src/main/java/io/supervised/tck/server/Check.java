@@ -27,6 +27,7 @@ public enum Check {
   SHOP_BALANCE(ORDER_SERVICE, "final balance"),
   SHOP_DURABLE_EVENTS(ORDER_SERVICE, "durable events"),
   SHOP_LIFETIME(ORDER_SERVICE, "order of start and stop"),
+  SHOP_LOST_COMMIT(ORDER_SERVICE, "lost commit"),
 
   CLUSTER("cluster, events"),
   DISCOVERY("beans of WAR and library"),

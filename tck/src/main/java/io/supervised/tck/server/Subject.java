@@ -13,7 +13,8 @@ enum Subject {
       * **Redeploy, stop and kill** happen while clients place and pay orders, and book rows with `@TransactionalState`. Afterwards, the test checks every change that was acknowledged. Clients repeat a request after a 503 or 504.
       * The **final balance** requires that reminders have cancelled all unpaid orders, and that the stock and the table of sales agree with the paid ones.
       * After all that, the **durable events** must have entered each change of each paid order in its history exactly once.
-      * The **order of start and stop** requires that a child can use JNDI, a session bean and JPA in `@PostConstruct` and `@PreDestroy`, whenever its node joins or leaves."""),
+      * The **order of start and stop** requires that a child can use JNDI, a session bean and JPA in `@PostConstruct` and `@PreDestroy`, whenever its node joins or leaves.
+      * In a **lost commit**, PostgreSQL ends the connection before or after the commit of a call or a unit takes effect. The state, the rows and the participant must agree."""),
   INTEGRATION("Integration with the container", """
       `ServerTest` deploys a test application on two nodes of each runtime, without a store. Its **order of start and stop** uses JNDI and a session bean, and includes the second application and the EAR.""");
 

@@ -50,6 +50,12 @@ public class Payroll {
     }
   }
 
+  /** A payment outside a unit of work, which credits no account. */
+  @Transactional
+  public void payCash() {
+    database.persist(new Booking(self.name(), ++payments));
+  }
+
   /** The payments in the state, and those in the table. */
   @ReadOnly
   public String payments() {

@@ -1,6 +1,7 @@
 package io.supervised.tck.shop;
 
 import io.supervised.Entities;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.tck.application.unit.Savings;
 import io.supervised.tck.application.unit.SavingsOffice;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,9 +41,17 @@ public class UnitResource {
     Payroll payroll = payrolls.get(id);
     String end = "returned";
     try {
-      payroll.pay(ending);
+      if (ending.equals("cash")) {
+        payroll.payCash();
+      } else {
+        payroll.pay(ending);
+      }
     } catch (ArithmeticException requested) {
       end = "threw";
+    } catch (OutcomeUnknownException unconfirmed) {
+      end = "unknown";
+    } catch (Exception ofCommit) { // servers throw different ones, even undeclared checked ones
+      end = "failed";
     }
     return end + " " + payroll.payments() + " " + accounts.get(id).balance();
   }

@@ -496,6 +496,31 @@ class OrderServiceTest {
     nodes.forEach(node -> Lifetimes.assertRejoined(node, "module", "database"));
   }
 
+  @Test
+  @Order(24)
+  @Shows(Check.SHOP_LOST_COMMIT)
+  void state_and_rows_agree_if_the_connection_is_lost_during_the_commit() {
+    LostCommits commits = new LostCommits(cluster.database());
+    commits.install();
+    assertThat(secondPayment("call-before", "cash", () -> {})).isEqualTo("failed 1 1 1");
+    assertThat(secondPayment("unit-before", "commit", () -> {})).isEqualTo("failed 1 1 1");
+    assertThat(secondPayment("call-after", "cash", commits::disconnectCommitted))
+        .isEqualTo("unknown 2 2 1");
+    assertThat(secondPayment("unit-after", "commit", commits::disconnectCommitted))
+        .isEqualTo("unknown 2 2 2");
+  }
+
+  private String secondPayment(String id, String ending, Runnable meanwhile) {
+    String payroll = "units/payroll/" + id + "/";
+    assertThat(savings(a).apply("open/" + id + "/0")).isEqualTo("done");
+    assertThat(a.get(payroll + "commit").ok()).isEqualTo("returned 1 1 1");
+    CompletableFuture<Void> done =
+        CompletableFuture.runAsync(meanwhile, task -> new Thread(task).start());
+    String reply = a.sendOnce(Request.get(payroll + ending)).ok();
+    done.join();
+    return reply;
+  }
+
   private String status(String order) {
     return a.as(CUSTOMER).get("orders/" + order).member("status");
   }
