@@ -15,6 +15,7 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Reminder;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.ReleasedDeposits.Deposit;
 import io.supervised.engine.ReleasedLoans.Loan;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.BeanPolicy;
@@ -311,6 +312,7 @@ final class ReleasedBank implements AutoCloseable {
   private final TestNodes nodes = new TestNodes("released-bank");
   private volatile Instant now = WRITTEN;
   private volatile ClusterSupervisor node;
+  final ReleasedDeposits deposits = new ReleasedDeposits(() -> node);
 
   static List<Posting> allPostings() {
     return IntStream.range(0, POSTINGS)
@@ -347,6 +349,8 @@ final class ReleasedBank implements AutoCloseable {
             bean("card", Card.class, Card::new, false).withPolicy(entity("card", CARD_EXPIRY)),
             bean("loan", Loan.class, this::newLoan, false)
                 .withPolicy(entity("loan", Duration.ofDays(3_650))),
+            bean("deposit", Deposit.class, deposits::newDeposit, false)
+                .withPolicy(entity("deposit", Duration.ofDays(365), Duration.ofDays(3_650))),
             bean("savings", Savings.class, Savings::new, false),
             bean("office", Office.class, Office::new, true),
             bean("archive", Archive.class, self -> new Archive(), true)),
@@ -363,10 +367,14 @@ final class ReleasedBank implements AutoCloseable {
   }
 
   private static BeanPolicy entity(String name, Duration expiry) {
+    return entity(name, Duration.ofSeconds(1), expiry);
+  }
+
+  private static BeanPolicy entity(String name, Duration idle, Duration expiry) {
     EntityType type = new EntityType(name);
     return BeanPolicy.DEFAULT.withOnDemand(new OnDemand(
         type.names(),
-        Optional.of(Duration.ofSeconds(1)),
+        Optional.of(idle),
         true,
         Integer.MAX_VALUE,
         Optional.of(type),
@@ -433,6 +441,7 @@ final class ReleasedBank implements AutoCloseable {
         .atMost(TestTimeouts.SOON)
         .until(() ->
             node.countPassivatedChildren() == 1 + CARDS.size() + ReleasedLoans.NUMBERS.size());
+    deposits.populate();
   }
 
   @Override

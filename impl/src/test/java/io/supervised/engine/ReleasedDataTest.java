@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.DuplicateValueException;
 import io.supervised.Entities;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.Reminder;
@@ -29,6 +30,8 @@ import io.supervised.engine.ReleasedBank.Notice;
 import io.supervised.engine.ReleasedBank.Office;
 import io.supervised.engine.ReleasedBank.Payment;
 import io.supervised.engine.ReleasedBank.Savings;
+import io.supervised.engine.ReleasedDeposits.Balance;
+import io.supervised.engine.ReleasedDeposits.Deposit;
 import io.supervised.engine.ReleasedLoans.Contract;
 import io.supervised.engine.ReleasedLoans.Delivered;
 import io.supervised.engine.ReleasedLoans.Instalment;
@@ -39,6 +42,8 @@ import io.supervised.engine.ReleasedLoans.Row;
 import io.supervised.engine.ReleasedLoans.Stage;
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.base.jdbc.SummarySchema;
+import io.supervised.engine.child.unique.Claim;
+import io.supervised.engine.child.unit.LostRequests;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.codec.index.IndexKeys;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
@@ -77,11 +82,12 @@ class ReleasedDataTest {
   private static final String WITHOUT_ENTITIES = "95a146de";
   private static final String WITH_ENTITIES = "796a1f22";
   private static final String WITH_LOANS = "06f1e28b";
+  private static final String WITH_UNITS = "52950ac9";
 
   private static final String INDEX_ROWS =
       "SELECT i::text FROM supervised_index i WHERE summary IS NOT NULL ORDER BY state_id, term";
 
-  /** What release 06f1e28b hashes into the tag of a loan's summary: its format, the installation of the trigger, the fields and the bean. */
+  /** What the releases hash into the tag of a loan's summary: its format, the installation of the trigger, the fields and the bean. */
   private static final String SUMMARY_TAG =
       "1 %s [id, 465ed947bb4d, a74a6f34f6c5, ae84696cdeca, 4a7aa89f23ad, 0b929a0e17ac] [loan]";
 
@@ -89,11 +95,11 @@ class ReleasedDataTest {
   private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS})
+  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS})
   void a_journal_opens(String release) throws IOException {
     Files.write(directory.resolve("only-1-1.journal"), released(release, "bank.journal"));
     try (ReleasedBank bank = new ReleasedBank()) {
-      assertWhole(release, bank, bank.start(directory));
+      assertStoreWhole(release, bank, bank.start(directory));
     }
   }
 
@@ -109,7 +115,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS})
+  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS})
   void the_indexed_table_of_a_strict_store_opens(String release) throws IOException, SQLException {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:released-strict-bank-" + release);
@@ -117,16 +123,18 @@ class ReleasedDataTest {
         ReleasedBank bank = new ReleasedBank()) {
       RunScript.execute(
           connection, new StringReader(new String(released(release, "bank.sql"), US_ASCII)));
-      assertWhole(release, bank, bank.start(database, ReleasedBank.STRICT));
+      assertStoreWhole(release, bank, bank.start(database, ReleasedBank.STRICT));
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS})
   @Tag("processes")
-  void the_tables_of_postgresql_open_and_their_index_rows_stay() throws IOException, SQLException {
+  void the_tables_of_postgresql_open_and_their_index_rows_stay(String release)
+      throws IOException, SQLException {
     try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
         ReleasedBank bank = new ReleasedBank()) {
-      DataSource database = restored(server);
+      DataSource database = restored(release, server);
       List<String> written = summarizedIndexRows(database);
 
       ClusterSupervisor node = bank.start(database, ReleasedBank.STRICT);
@@ -134,16 +142,18 @@ class ReleasedDataTest {
       awaitIndexTable(node);
       assertQueriesFindTheLoans(bank.loans());
       assertThat(summarizedIndexRows(database)).isNotEmpty().isEqualTo(written);
-      assertWhole(WITH_LOANS, bank, node);
+      assertStoreWhole(release, bank, node);
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS})
   @Tag("processes")
-  void queries_are_answered_from_the_kept_summaries_alone() throws IOException, SQLException {
+  void queries_are_answered_from_the_kept_summaries_alone(String release)
+      throws IOException, SQLException {
     try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL);
         ReleasedBank bank = new ReleasedBank()) {
-      DataSource database = restored(server);
+      DataSource database = restored(release, server);
       execute(
           database,
           "SET LOCAL session_replication_role = replica;" // bypasses the trigger
@@ -160,9 +170,10 @@ class ReleasedDataTest {
    * Loads the dump. A node distrusts the summaries of restored tables, whose trigger is another, so they get the tag that the release would have given
    * them here.
    */
-  private static DataSource restored(DatabaseServer server) throws IOException, SQLException {
+  private static DataSource restored(String release, DatabaseServer server)
+      throws IOException, SQLException {
     DataSource database = server.pool();
-    execute(database, new String(released(WITH_LOANS, "bank.postgresql"), UTF_8));
+    execute(database, new String(released(release, "bank.postgresql"), UTF_8));
     String tag;
     try (Connection connection = database.getConnection()) {
       String installation = SummarySchema.installation(connection).orElseThrow();
@@ -202,7 +213,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS})
+  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS})
   void a_backup_is_restored(String release) throws IOException {
     Path backup = Files.write(directory.resolve("bank.backup"), released(release, "bank.backup"));
     try (ReleasedBank bank = new ReleasedBank()) {
@@ -212,17 +223,33 @@ class ReleasedDataTest {
     }
   }
 
+  /** Unlike a backup, a store also has the claims of open units. */
+  private static void assertStoreWhole(String release, ReleasedBank bank, ClusterSupervisor node) {
+    LostRequests requests = bank.deposits.lostRequests();
+    List<Claim> stored = requests.heldClaims();
+    assertThat(stored).hasSize(release.equals(WITH_UNITS) ? 4 : 0);
+    assertWhole(release, bank, node);
+    assertThat(stored)
+        .as("this version gives a value the same slot")
+        .allMatch(claim -> requests.requestedSlots().contains(claim.slot()));
+    await().atMost(SOON).untilAsserted(() -> assertThat(requests.heldClaims()).isEmpty());
+  }
+
   private static void assertWhole(String release, ReleasedBank bank, ClusterSupervisor node) {
     List<String> cards = release.equals(WITHOUT_ENTITIES) ? List.of() : CARDS;
-    List<Integer> loans = release.equals(WITH_LOANS) ? NUMBERS : List.of();
+    List<Integer> loans = List.of(WITH_LOANS, WITH_UNITS).contains(release) ? NUMBERS : List.of();
     await()
         .atMost(SOON)
         .until(() -> node.countPassivatedChildren() == 1 + cards.size() + loans.size());
     if (!loans.isEmpty()) {
       awaitIndexTable(node);
       assertQueriesFindTheLoans(bank.loans());
-      assertCursorsContinue(bank.loans());
+      assertCursorsContinue(release, bank.loans());
       assertAdaptedValuesAndCronReminder(bank.loans());
+    }
+    if (release.equals(WITH_UNITS)) {
+      assertOnlyTheDecidedUnitCommits(bank.deposits);
+      assertOnlyCommittedValuesAreTaken(bank.deposits.entities());
     }
     assertThat(bank.cards().ids()).containsExactlyInAnyOrderElementsOf(cards);
     assertThat(node.child(Archive.class, "archive").call(Archive::postings))
@@ -245,6 +272,40 @@ class ReleasedDataTest {
     }
   }
 
+  private static void assertOnlyTheDecidedUnitCommits(ReleasedDeposits stored) {
+    stored.awaitOpenUnits();
+    stored.lostRequests().end();
+    await().atMost(SOON).untilAsserted(() -> assertThat(stored.units().open()).isEmpty());
+
+    Entities<Deposit> deposits = stored.entities();
+    assertThat(ReleasedDeposits.payDecided(deposits.get("decided")))
+        .as("a retry")
+        .isEqualTo(80);
+    assertThat(deposits.query().page(Balance.class, null, 100).rows())
+        .containsExactly(
+            new Balance("created", "created", 110),
+            new Balance("decided", "decided", 80),
+            new Balance("paid", "taken", 110),
+            new Balance("rival", "rival", 100),
+            new Balance("undecided", "undecided", 100),
+            new Balance("unpaid", "unpaid", 100));
+    assertThat(deposits.get("paid").reminders())
+        .extracting(Reminder::name)
+        .containsExactly("interest");
+    assertThat(deposits.get("unpaid").reminders()).isEmpty();
+  }
+
+  private static void assertOnlyCommittedValuesAreTaken(Entities<Deposit> deposits) {
+    Deposit rival = deposits.get("rival");
+    for (String taken : List.of("taken", "created", "unpaid")) {
+      assertThatThrownBy(() -> rival.rename(taken)).isInstanceOf(DuplicateValueException.class);
+    }
+    for (String free : List.of("wanted", "paid", "deleted", "rival")) {
+      rival.rename(free);
+      assertThat(deposits.query().equalTo("alias", free).ids()).containsExactly("rival");
+    }
+  }
+
   private static void assertQueriesFindTheLoans(Entities<Loan> loans) {
     assertThat(loans.query().orderBy("rate").page(Row.class, null, 100).rows())
         .isEqualTo(rows(NUMBERS));
@@ -259,8 +320,8 @@ class ReleasedDataTest {
     assertThat(loans.query().greaterThan("rate", new BigDecimal("0.8")).count()).isEqualTo(3);
   }
 
-  private static void assertCursorsContinue(Entities<Loan> loans) {
-    GoldenFile cursors = new GoldenFile(WITH_LOANS, "cursors");
+  private static void assertCursorsContinue(String release, Entities<Loan> loans) {
+    GoldenFile cursors = new GoldenFile(release, "cursors");
     Map<String, List<Integer>> remaining = Map.of(
         "id", List.of(3, 4, 5, 6, 7, 8, 9),
         "rate", List.of(6, 5, 4, 3, 2, 1, 0),

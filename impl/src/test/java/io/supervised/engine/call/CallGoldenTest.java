@@ -11,8 +11,14 @@ import io.supervised.engine.call.frame.Envelope;
 import io.supervised.engine.call.frame.FrameCodec;
 import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.MessageId;
+import io.supervised.engine.child.ledger.UnitId;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.segment.Registrar.Committed;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -28,6 +34,8 @@ class CallGoldenTest {
   private static final NodeId TO = new NodeId(new UUID(3, 4));
   private static final CallId CALL = new CallId(5, 6);
   private static final Bytes CONTENT = Bytes.of(new byte[] {7, 8});
+  private static final JoinedCall JOINED =
+      new JoinedCall(new UnitId("account/a", 9, new UUID(10, 11), 12), false, 13);
 
   private static Stream<CallFrame> frames() {
     return Stream.concat(
@@ -35,6 +43,7 @@ class CallGoldenTest {
             request(List.of()),
             request(CallIdentity.Keyed.of("key").addTo(List.of("name", "välue"))),
             request(new CallIdentity.Sequenced(new MessageId(new UUID(9, 10), 11), 12).header()),
+            request(CallIdentity.Keyed.of("key").addTo(JOINED.addTo(List.of()))),
             new CallFrame.Returned(CALL, CONTENT),
             new CallFrame.Threw(CALL, CONTENT),
             new CallFrame.Unsendable(CALL, "message", "type", "path"),
@@ -81,11 +90,20 @@ class CallGoldenTest {
   }
 
   @Test
+  void the_reply_to_a_read_has_the_released_bytes() {
+    byte[] bytes =
+        new Committed(new Reply(Kind.DONE, "cart"), new Snapshot(9, new byte[] {10})).encoded();
+    new GoldenFile("reads").assertProducedBy(Stream.of(GoldenFile.line("committed", bytes)));
+    assertThat(Committed.decoded(bytes).encoded()).isEqualTo(bytes);
+  }
+
+  @Test
   void types_and_methods_have_the_released_keys() throws NoSuchMethodException {
     new GoldenFile("call-keys")
         .assertProducedBy(Stream.of(
             "type " + MethodTable.key(List.class),
             "method " + MethodTable.key(List.class.getMethod("add", int.class, Object.class)),
-            "message " + BeanMethods.MESSAGE));
+            "message " + BeanMethods.MESSAGE,
+            "unit " + BeanMethods.UNIT));
   }
 }

@@ -38,6 +38,7 @@ class WireNamesTest {
       "codec.Preamble",
       "ScopedEntities$SerialForm",
       "codec.References$Reference",
+      "child.unit.UnitRequest$Kind",
       "call.SerializedChild");
 
   private final Set<Class<?>> visited = new HashSet<>();
