@@ -2,6 +2,7 @@ package io.supervised.tck.upgrade;
 
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
+import io.supervised.DuplicateValueException;
 import io.supervised.Entities;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
@@ -33,14 +34,16 @@ public final class BuildNode {
 
   private final Supervisor supervisor;
   private final FencedLocks locks;
+  private final Teller teller;
   private final EntityLoad load;
   private final Map<String, Hold> holds = new HashMap<>();
   private final Map<String, CompletionStage<Integer>> expected = new HashMap<>();
 
-  private BuildNode(Supervisor supervisor, FencedLocks locks) {
+  private BuildNode(Supervisor supervisor, FencedLocks locks, Teller teller) {
+    this.teller = teller;
     this.locks = locks;
     this.supervisor = supervisor;
-    this.load = new EntityLoad(visits());
+    this.load = new EntityLoad(visits(), accounts());
   }
 
   /** Runs a node; the settings are system properties. */
@@ -54,6 +57,8 @@ public final class BuildNode {
                 Wallet.class,
                 Auditor.class,
                 Visits.class,
+                Account.class,
+                Teller.class,
                 Database.class,
                 FencedLocks.class,
                 LockChild.class)
@@ -66,7 +71,8 @@ public final class BuildNode {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       BuildNode node = new BuildNode(
           container.select(Supervisor.class).get(),
-          container.select(FencedLocks.class).get());
+          container.select(FencedLocks.class).get(),
+          container.select(Teller.class).get());
       System.out.println("ready");
       for (String order = orders.readLine(); order != null; order = orders.readLine()) {
         System.out.println(node.answer(order.split(" ", -1)));
@@ -113,6 +119,18 @@ public final class BuildNode {
         case "expect" -> expect(Integer.parseInt(order[1]), order[2]);
         case "expected" ->
           expected.remove(order[1]).toCompletableFuture().join().toString();
+        case "transfer" ->
+          Integer.toString(accounts().get(order[2]).transfer(next(order[2]), order[1] + order[2]));
+        case "teller" ->
+          Integer.toString(teller.transfer(order[2], next(order[2]), order[1] + order[2]));
+        case "collide" ->
+          Integer.toString(accounts().get(next(order[2])).transfer(order[2], order[1] + order[2]));
+        case "receive" -> Integer.toString(accounts().get(order[1]).receive(order[2]));
+        case "totals" ->
+          accounts()
+              .read(order[1], Account.Totals.class)
+              .map(totals -> totals.sent() + " " + totals.received())
+              .orElse("absent");
         case "load" -> {
           load.start();
           yield "loading";
@@ -142,6 +160,8 @@ public final class BuildNode {
         }
         default -> "unknown order " + order[0];
       };
+    } catch (DuplicateValueException taken) {
+      return "duplicate";
     } catch (RuntimeException failed) {
       return failed.toString().replace('\n', ' ');
     }
@@ -149,6 +169,15 @@ public final class BuildNode {
 
   private Entities<Visits> visits() {
     return supervisor.entities(Visits.class);
+  }
+
+  private Entities<Account> accounts() {
+    return supervisor.entities(Account.class);
+  }
+
+  /** The 20 wallets form a ring, and so do the accounts. */
+  private static String next(String number) {
+    return Integer.toString((Integer.parseInt(number) + 1) % 20);
   }
 
   private String expect(int visits, String id) {
@@ -164,7 +193,7 @@ public final class BuildNode {
 
   /** Each of the 20 wallets pays the next one. Answers with the number of the payment. */
   private String pay(String purpose, String number) {
-    String receiver = "wallet-" + (Integer.parseInt(number) + 1) % 20;
+    String receiver = "wallet-" + next(number);
     Wallet.Payment payment = new Wallet.Payment(purpose, List.of(1, 2), StandardCharsets.UTF_8);
     return Integer.toString(
         wallet("wallet-" + number).pay(purpose, payment, receiver).number());

@@ -1,5 +1,6 @@
 package io.supervised.tck.upgrade;
 
+import io.supervised.DuplicateValueException;
 import io.supervised.Entities;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Creates entities, leaves them until they are passivated, wakes them and deletes them. It checks every result, and never retries. */
+/**
+ * Creates entities, leaves them until they are passivated, wakes them and deletes them. It also runs units of work
+ * that assign unique values. It checks every result, and never retries.
+ */
 final class EntityLoad {
 
   private static final int THREADS = 2;
@@ -27,6 +31,7 @@ final class EntityLoad {
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Entities<Visits> visits;
+  private final Entities<Account> accounts;
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicLong lives = new AtomicLong();
@@ -35,8 +40,9 @@ final class EntityLoad {
 
   private record Resting(String id, long since) {}
 
-  EntityLoad(Entities<Visits> visits) {
+  EntityLoad(Entities<Visits> visits, Entities<Account> accounts) {
     this.visits = visits;
+    this.accounts = accounts;
   }
 
   void start() {
@@ -48,7 +54,8 @@ final class EntityLoad {
 
   private void run() {
     Deque<Resting> resting = new ArrayDeque<>();
-    while (!stopped) {
+    String payer = UUID.randomUUID().toString();
+    for (int round = 1; !stopped; round++) {
       long begun = System.nanoTime();
       String id = UUID.randomUUID().toString();
       if (returns(1, () -> visits.get(id).add())
@@ -58,10 +65,32 @@ final class EntityLoad {
       while (!resting.isEmpty() && System.nanoTime() - resting.element().since() > REST_NANOS) {
         end(resting.remove().id());
       }
+      transfer(payer, round);
       long pause = PAUSE_FACTOR * (System.nanoTime() - begun);
       LockSupport.parkNanos(Math.max(PACE_NANOS, Math.min(pause, MAX_PAUSE_NANOS)));
     }
     resting.forEach(entity -> end(entity.id()));
+  }
+
+  /** Commits one unit. A second one asks for the same reference, and must leave no trace. */
+  private void transfer(String payer, int number) {
+    String payee = "payee-" + payer;
+    String reference = payer + number;
+    if (returns(number, () -> accounts.get(payer).transfer(payee, reference))
+        && returns(
+            true,
+            () -> isRefused(() -> accounts.get(payer).transfer("rival-" + payer, reference)))) {
+      returns(number, () -> accounts.get(payee).received());
+    }
+  }
+
+  private static boolean isRefused(Runnable transfer) {
+    try {
+      transfer.run();
+      return false;
+    } catch (DuplicateValueException taken) {
+      return true;
+    }
   }
 
   private void end(String id) {

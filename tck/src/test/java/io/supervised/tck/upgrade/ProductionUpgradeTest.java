@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replaces three nodes of the previous release in the production set-up as the manual says, and then restarts the new ones in turn. Meanwhile each node
- * creates, wakes and deletes entities. The system property {@code upgrades} repeats it, and {@code upgrade.deadline} shortens the deadline of calls,
- * which allows for a busy machine.
+ * Replaces three nodes of the previous release in the production set-up as the manual says, and then restarts the new
+ * ones in turn. Meanwhile each node runs an {@link EntityLoad}. The system property {@code upgrades} repeats it, and
+ * {@code upgrade.deadline} shortens the deadline of calls, which allows for a busy machine.
  */
 @Isolated("its nodes use CPU time for as long as other tests delay it")
 @Tag("proves:rolling-upgrade")

@@ -184,7 +184,8 @@ class RollingUpgradeTest {
           .contains("\"consistency\":\"cluster\"");
     }
     assertThat(command(port + 1, "nodes"))
-        .containsPattern("\"node\":\"old\"[^}]*\"commit\":\"" + PreviousRelease.COMMIT.substring(0, 8))
+        .containsPattern(
+            "\"node\":\"old\"[^}]*\"commit\":\"" + PreviousRelease.COMMIT.substring(0, 8))
         .containsPattern("\"node\":\"new\"[^}]*\"commit\":\"" + BuildVersion.RUNNING.commit());
   }
 
@@ -291,6 +292,38 @@ class RollingUpgradeTest {
   }
 
   @Test
+  void units_of_work_and_unique_values_span_both_versions() throws IOException {
+    BuildProcess old = previous("old");
+    BuildProcess present = present("new");
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(answers(present, "owner account/")).containsOnly("old", "new"));
+    allAnswer(old, "transfer a ", "1");
+    allAnswer(present, "collide a ", "duplicate");
+    allAnswer(present, "transfer b ", "2");
+    allAnswer(old, "collide b ", "duplicate");
+    allAnswer(old, "teller a ", "3");
+    allAnswer(present, "teller c ", "4");
+    allAnswer(old, "totals ", "4 4");
+    allAnswer(present, "totals ", "4 4");
+
+    for (int race = 0; race < 20; race++) {
+      String rest = race + " contested-" + race;
+      CompletableFuture<String> rival = CompletableFuture.supplyAsync(
+          () -> old.ask("receive left-" + rest), task -> new Thread(task).start());
+      assertThat(List.of(present.ask("receive right-" + rest), rival.join()))
+          .containsExactlyInAnyOrder("1", "duplicate");
+    }
+
+    old.kill();
+    await().atMost(SOON).until(() -> present.ask("nodes").equals("new"));
+    allAnswer(present, "collide c ", "duplicate");
+    allAnswer(present, "transfer d ", "5");
+    allAnswer(present, "totals ", "5 5");
+  }
+
+  @Test
   void reminders_messages_events_and_keys_pass_between_the_builds() throws IOException {
     BuildProcess old = previous("old");
     BuildProcess present = present("new");
@@ -390,6 +423,7 @@ class RollingUpgradeTest {
       old.close();
       allAnswer(upgraded, "put basket-", "2");
       allAnswer(upgraded, "pay b ", "2");
+      allAnswer(upgraded, "transfer a ", "1");
       allAnswer(upgraded, "visit ", "1");
       allAnswer(upgraded, "forget ", "true");
       allAnswer(upgraded, "visit ", "1");
@@ -407,6 +441,8 @@ class RollingUpgradeTest {
       allAnswer(last, "revisit ", "2");
       allAnswer(last, "pay a ", "1");
       allAnswer(last, "pay b ", "2");
+      allAnswer(last, "collide a ", "duplicate");
+      allAnswer(last, "totals ", "1 1");
       allAnswer(last, "unblock wallet-", "done");
       booksBecome("[a, b] [a, b] []", last);
       auditsBecome("[a, b]", last);
