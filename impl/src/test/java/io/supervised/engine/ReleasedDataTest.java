@@ -87,7 +87,10 @@ class ReleasedDataTest {
   private static final String INDEX_ROWS =
       "SELECT i::text FROM supervised_index i WHERE summary IS NOT NULL ORDER BY state_id, term";
 
-  /** What the releases hash into the tag of a loan's summary: its format, the installation of the trigger, the fields and the bean. */
+  /**
+   * What the releases hash into the tag of a loan's summary: its format, the installation of the trigger, the fields
+   * and the bean.
+   */
   private static final String SUMMARY_TAG =
       "1 %s [id, 465ed947bb4d, a74a6f34f6c5, ae84696cdeca, 4a7aa89f23ad, 0b929a0e17ac] [loan]";
 

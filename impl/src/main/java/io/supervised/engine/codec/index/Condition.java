@@ -26,7 +26,8 @@ public record Condition(int field, List<Range> ranges) {
   }
 
   /**
-   * A range of {@linkplain IndexKeys#uncut uncut} keys. Its bounds begin with {@link IndexKeys#END}, so that it includes no ordinary key.
+   * A range of {@linkplain IndexKeys#uncut uncut} keys. Its bounds begin with {@link IndexKeys#END}, so that it includes
+   * no ordinary key.
    */
   public static Condition uncut(int field, String from, String to) {
     return new Condition(field, List.of(new Range(IndexKeys.END + from, IndexKeys.END + to)));
