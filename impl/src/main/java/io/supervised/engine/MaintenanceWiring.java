@@ -12,11 +12,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.node.NodeWiring;
-import io.supervised.engine.problem.Problem;
-import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.RestoreMarker;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import io.supervised.engine.segment.hosting.RestorePause;
 import java.util.function.BooleanSupplier;
 
 /** Connects backups, the view of locks and operators' requests to a running node. */
@@ -31,14 +27,13 @@ final class MaintenanceWiring {
     parts.serveAtRegistrars(registrar ->
         new OperatorEndpoint(registrar, operator, parts.threads.internalCallbacks(), leased));
 
-    // polled, because the problem list must not wait for a distributed registry
-    AtomicReference<List<Problem>> restores = new AtomicReference<>(List.of());
-    parts.lifecycle.everyBlocking(
-        ClusterRestore.CHECK_INTERVAL,
-        () -> parts.segments.poll(
-            RegistryKey.stateOf(RestoreMarker.NAME),
-            marker -> restores.set(ClusterRestore.problems(parts.registry))));
-    parts.lifecycle.reports(restores::get);
+    RestorePause pause = parts.segments.pause();
+    // A restore overwrites no lock, and holders must be able to renew theirs.
+    pause.exempt(child -> child.startsWith(LockTable.PREFIX));
+    parts.lifecycle.onJoin(pause::onJoin);
+    parts.lifecycle.everyBlocking(RestorePause.POLL_INTERVAL, pause::poll);
+    parts.lifecycle.reportsOne(() -> pause.incomplete().map(ClusterRestore::problem));
+
     FormatRiseLog formats = new FormatRiseLog(parts.formats);
     parts.lifecycle.onJoin(formats::check);
     parts.lifecycle.every(FormatRiseLog.INTERVAL, formats::check);
@@ -83,6 +78,7 @@ final class MaintenanceWiring {
         parts.configuration.cluster().store(),
         () -> parts.calls.router().counts(),
         parts.lifecycle::problems,
+        parts.calls::receivers,
         new WriteRecorder(
             parts.registry.committer(),
             parts.segments,

@@ -10,19 +10,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildState;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.QuorumLostException;
+import io.supervised.Restart;
 import io.supervised.Supervisor;
 import io.supervised.Token;
 import io.supervised.TransactionalState;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterBackup;
 import io.supervised.engine.admin.backup.ClusterRestore;
+import io.supervised.engine.admin.backup.RestoreResult;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
@@ -37,7 +37,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -176,6 +175,9 @@ class BackupTest {
     byte[] saved = Files.readAllBytes(file);
     CHILDREN.forEach(child -> add(node, child, 10));
     add(node, "cart-new", 7);
+    node.startChild(account("temporary").restart(Restart.TEMPORARY).build());
+    add(node, "temporary", 8);
+    node.move("plain", "a");
 
     command(node, 1, "backup", file);
     assertThat(file).hasBinaryContent(saved);
@@ -188,6 +190,7 @@ class BackupTest {
     command(node, 0, "restore", file, "--replace");
     assertCounts(node, 0);
     assertThat(add(node, "cart-new", 0)).isEqualTo(7);
+    assertThat(add(node, "temporary", 0)).isEqualTo(8);
   }
 
   @TransactionalState
@@ -232,50 +235,32 @@ class BackupTest {
   }
 
   @Test
-  void a_restore_that_is_interrupted_at_each_step_resumes_and_keeps_later_writes()
-      throws IOException {
-    byte[] backup = Files.readAllBytes(populateAndBackUp(source.start("a")));
+  void a_restore_that_is_interrupted_at_each_step_resumes_and_runs_no_child_before_its_end() {
+    Path backup = populateAndBackUp(source.start("a"));
     ClusterSupervisor node = target.start("a");
-    int added = 0;
-    for (int commands = 2; !restores(node, backup, commands); commands++) {
+    int commands = 2;
+    for (; !restores(node, backup, commands); commands++) {
+      assertThat(node.localChildren()).isEmpty();
+      assertThat(node.health().ready()).isFalse();
       await().atMost(SOON).until(() -> command(node, 0, "status").contains("restore-incomplete"));
-      if (node.whereIs("plain").isPresent()) {
-        add(node, "plain", 1);
-        added++;
-      }
+      assertThat(CHILDREN)
+          .allSatisfy(child ->
+              assertThatThrownBy(() -> add(node, child, 1)).hasMessageContaining("SUPV01790"));
     }
-    assertThat(added).isPositive();
-    add(node, "plain", -added);
+    assertThat(commands).isGreaterThan(CHILDREN.size());
     assertCounts(node, 0);
     await().atMost(SOON).until(() -> !command(node, 0, "status").contains("restore-incomplete"));
   }
 
   /** Runs a restore whose commands fail after the given number, and returns whether it completed. */
-  private static boolean restores(ClusterSupervisor node, byte[] backup, int commands) {
-    AtomicInteger left = new AtomicInteger(commands);
-    RegistrarClient failing = new RegistrarClient(
-        registrar -> {
-          if (left.getAndDecrement() <= 0) {
-            throw new QuorumLostException("injected");
-          }
-          return node.slot.routerFor(registrar);
-        },
-        SOON,
-        (millis, retry) -> retry.run(),
-        System::nanoTime);
-    BackupContext real = context(node);
-    ClusterRestore restore = new ClusterRestore(new BackupContext(
-        real.cluster(),
-        real.segments(),
-        real.maxCallBytes(),
-        real.state(),
-        real.registry(),
-        real.names(),
-        failing,
-        real.survey()));
+  private static boolean restores(ClusterSupervisor node, Path backup, int commands) {
     try {
-      assertThat(restore.restore(new ByteArrayInputStream(backup), false).warnings())
-          .isEmpty();
+      RestoreResult result = new SteppedRestore(node, backup, false).run(sent -> {
+        if (sent >= commands) {
+          SteppedRestore.fail();
+        }
+      });
+      assertThat(result.warnings()).isEmpty();
       return true;
     } catch (OutcomeUnknownException interrupted) {
       assertThat(interrupted).hasMessageContaining("SUPV01466");

@@ -12,10 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.SupervisedException;
+import io.supervised.engine.TransferBank.Mode;
 import io.supervised.engine.admin.backup.ClusterBackup;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.options.Configuration;
@@ -24,17 +23,12 @@ import io.supervised.engine.operator.RecordedWrites.Step;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.SavedChild;
-import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.registry.store.backend.FailurePolicy;
-import io.supervised.engine.testing.TestNodes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -63,13 +57,6 @@ class ConsistentBackupTest {
   private static final int CALLERS = 6;
   private static final int CALLS_PER_CLOSURE = 20;
 
-  enum Mode {
-    MEMORY,
-    PARTITIONED_DIRECTORY,
-    DATABASE,
-    PARTITIONED_STRICT_DATABASE
-  }
-
   @TempDir
   private Path folder;
 
@@ -90,7 +77,7 @@ class ConsistentBackupTest {
   void a_backup_under_load_keeps_the_total(Mode mode) {
     String output;
     try (TransferBank bank = new TransferBank("cut-source", in(mode))) {
-      List<ClusterSupervisor> nodes = start(bank, "a", "b");
+      List<ClusterSupervisor> nodes = bank.open("a", "b");
       CompletableFuture<Void> load = load(nodes);
       output = command(nodes.get(0), 0, "backup", backup(), "--json");
       busy.set(false);
@@ -104,7 +91,7 @@ class ConsistentBackupTest {
   @Test
   void a_backup_starts_over_if_a_node_dies() throws IOException {
     try (TransferBank bank = new TransferBank("cut-source", in(Mode.PARTITIONED_STRICT_DATABASE))) {
-      List<ClusterSupervisor> nodes = start(bank, "a", "b", "c");
+      List<ClusterSupervisor> nodes = bank.open("a", "b", "c");
       CompletableFuture<Void> load = load(nodes.subList(0, 2));
       AtomicBoolean alive = new AtomicBoolean(true);
       backUp(nodes.get(0), percent -> {
@@ -126,7 +113,7 @@ class ConsistentBackupTest {
     // so small that a write is fetched in several pieces
     CallOptions smallCalls = new CallOptions(SOON, 10_000, 2_048, List.of());
     try (TransferBank bank = new TransferBank("cut-source", usual -> usual.with(smallCalls))) {
-      List<ClusterSupervisor> nodes = start(bank, "a", "b");
+      List<ClusterSupervisor> nodes = bank.open("a", "b");
       ClusterSupervisor a = nodes.get(0);
       account(a, 0).close(id(1));
       await().atMost(SOON).until(() -> account(a, 1).add(0) == 2 * TOTAL / ACCOUNTS);
@@ -163,7 +150,7 @@ class ConsistentBackupTest {
   @Test
   void passivated_children_are_restored_into_a_strict_database_without_the_data_grid() {
     try (TransferBank bank = new TransferBank("cut-source", in(Mode.MEMORY))) {
-      ClusterSupervisor source = start(bank, "a").get(0);
+      ClusterSupervisor source = bank.open("a").get(0);
       await().atMost(SOON).until(() -> source.countPassivatedChildren() == ACCOUNTS);
       command(source, 0, "backup", backup());
     }
@@ -230,13 +217,6 @@ class ConsistentBackupTest {
     return node.slot.current().orElseThrow().parts().registry;
   }
 
-  private static List<ClusterSupervisor> start(TransferBank bank, String... names) {
-    List<ClusterSupervisor> nodes = Stream.of(names).map(bank::start).toList();
-    await().atMost(SOON).until(() -> TestNodes.areBalanced(nodes));
-    TransferBank.open(nodes.get(0));
-    return nodes;
-  }
-
   /** Returns once the transfers are under way. */
   private CompletableFuture<Void> load(List<ClusterSupervisor> nodes) {
     CompletableFuture<Void> load = CompletableFuture.allOf(IntStream.range(0, CALLERS)
@@ -273,21 +253,6 @@ class ConsistentBackupTest {
   }
 
   private UnaryOperator<Configuration> in(Mode mode) {
-    return usual -> {
-      ClusterOptions plain = usual.cluster();
-      ClusterOptions partitioned = plain.partitioned(new ReplicaOptions(2, Optional.empty()));
-      Clock clock = Clock.systemUTC();
-      Store table = Store.in(database::source, plain.name(), plain.segments(), clock);
-      return usual.in(
-          switch (mode) {
-            case MEMORY -> plain;
-            case PARTITIONED_DIRECTORY ->
-              partitioned.with(
-                  Store.in(folder.resolve("store"), plain.name(), plain.segments(), false, clock));
-            case DATABASE -> plain.with(table);
-            case PARTITIONED_STRICT_DATABASE ->
-              partitioned.with(table.with(new FailurePolicy(true, SOON)));
-          });
-    };
+    return mode.settings(folder, database);
   }
 }

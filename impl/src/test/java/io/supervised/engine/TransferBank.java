@@ -13,30 +13,43 @@ import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.engine.admin.backup.BackupReader;
+import io.supervised.engine.call.broadcast.Subscriptions;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A cluster of accounts whose total no transfer changes. */
 final class TransferBank implements AutoCloseable {
@@ -54,18 +67,53 @@ final class TransferBank implements AutoCloseable {
   /** A load picks among these at random. */
   static final List<Transfer> TRANSFERS = List.of(Account::send, Account::transfer);
 
+  /** Where the bank keeps its accounts. */
+  enum Mode {
+    MEMORY,
+    PARTITIONED_DIRECTORY,
+    DATABASE,
+    PARTITIONED_STRICT_DATABASE;
+
+    UnaryOperator<Configuration> settings(Path folder, TestDatabase database) {
+      return usual -> {
+        ClusterOptions plain = usual.cluster();
+        ClusterOptions partitioned = plain.partitioned(new ReplicaOptions(2, Optional.empty()));
+        Clock clock = Clock.systemUTC();
+        Store table = Store.in(database::source, plain.name(), plain.segments(), clock);
+        return usual.in(
+            switch (this) {
+              case MEMORY -> plain;
+              case PARTITIONED_DIRECTORY ->
+                partitioned.with(Store.in(
+                    folder.resolve("store"), plain.name(), plain.segments(), false, clock));
+              case DATABASE -> plain.with(table);
+              case PARTITIONED_STRICT_DATABASE ->
+                partitioned.with(table.with(new FailurePolicy(true, SOON)));
+            });
+      };
+    }
+  }
+
   record Credit(long cents) {}
+
+  record MessageDue(String to) {}
+
+  record UnitDue(String to) {}
+
+  record Debited(String to, long cents) {}
 
   @SupervisedEntity(name = "account")
   static class Account {
 
+    private final TransferBank bank;
     private final ChildContext self;
     private final Entities<Account> accounts;
 
     @Keep
     private long balance;
 
-    Account(ChildContext self, Entities<Account> accounts) {
+    Account(TransferBank bank, ChildContext self, Entities<Account> accounts) {
+      this.bank = bank;
       this.self = self;
       this.accounts = accounts;
     }
@@ -92,11 +140,49 @@ final class TransferBank implements AutoCloseable {
       accounts.delete(self.id());
     }
 
+    /** Leaves the credit to the observer of a durable event. */
+    void announce(String to, long cents) {
+      add(-cents);
+      ((LiveChild) self).fireDurably(new Debited(to, cents), Set.of("debited"));
+    }
+
+    void order(String to, boolean inUnits) {
+      self.remindEvery(
+          "order", Duration.ofMillis(300), inUnits ? new UnitDue(to) : new MessageDue(to));
+    }
+
+    @Receive
+    void on(MessageDue due) {
+      pay(Account::send, due.to());
+    }
+
+    @Receive
+    @UnitOfWork
+    void on(UnitDue due) {
+      pay(Account::transfer, due.to());
+    }
+
+    private void pay(Transfer way, String to) {
+      if (bank.paying.get()) {
+        way.move(this, to, bank.payments.incrementAndGet());
+      } else {
+        self.cancelReminder("order");
+      }
+    }
+
     @Receive
     void on(Credit credit) {
       add(credit.cents());
     }
   }
+
+  /** Once false, the standing orders cancel themselves. */
+  final AtomicBoolean paying = new AtomicBoolean(true);
+
+  final AtomicInteger payments = new AtomicInteger();
+
+  /** The observer takes a permit before each credit. */
+  final Semaphore observations = new Semaphore(0);
 
   private final TestNodes nodes;
   private final UnaryOperator<Configuration> settings;
@@ -117,9 +203,9 @@ final class TransferBank implements AutoCloseable {
         Optional.of(type),
         Optional.empty());
     AtomicReference<ClusterSupervisor> node = new AtomicReference<>();
-    InstanceFactory instances =
-        self -> InstanceFactory.of(() -> new Account(self, node.get().entities(Account.class)))
-            .create(self);
+    InstanceFactory instances = self -> InstanceFactory.of(
+            () -> new Account(this, self, node.get().entities(Account.class)))
+        .create(self);
     SupervisedBean bean = new SupervisedBean("account", Account.class, 1, false, false, instances)
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand))
         .withState(
@@ -131,9 +217,19 @@ final class TransferBank implements AutoCloseable {
             usual.name(), usual.discovery(), SEGMENTS, false, usual.startTimeout()))
         .with(new AdminOptions(adminPort, "127.0.0.1", Optional.of(TOKEN), false))
         .named(name);
+    DurableObservers.Observer creditor =
+        new DurableObservers.Observer(Set.of("debited"), (event, delivery) -> {
+          Debited debit = (Debited) event;
+          observations.acquireUninterruptibly();
+          node.get().entities(Account.class).get(debit.to()).add(debit.cents());
+        });
     node.set(new ClusterSupervisor(
         settings.apply(configuration),
         List.of(bean),
+        new Subscriptions(
+            List.of(),
+            Set.of(),
+            new DurableObservers(List.of(creditor), Set.of(Debited.class), event -> Set.of())),
         SupervisorListener.NONE,
         getClass().getClassLoader()));
     nodes.register(node.get());
@@ -149,8 +245,21 @@ final class TransferBank implements AutoCloseable {
     return node.entities(Account.class).get(id(number));
   }
 
-  static void open(ClusterSupervisor node) {
-    IntStream.range(0, ACCOUNTS).forEach(number -> account(node, number).add(TOTAL / ACCOUNTS));
+  /** Starts nodes, and creates the accounts. */
+  List<ClusterSupervisor> open(String... names) {
+    List<ClusterSupervisor> started = Stream.of(names).map(this::start).toList();
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(started));
+    IntStream.range(0, ACCOUNTS)
+        .forEach(number -> account(started.get(0), number).add(TOTAL / ACCOUNTS));
+    return started;
+  }
+
+  /** Has each account pay the next from a reminder, by a message or in a unit. */
+  void beginStandingOrders(ClusterSupervisor node) {
+    IntStream.range(0, ACCOUNTS)
+        .forEach(
+            number -> account(node, number).order(id((number + 1) % ACCOUNTS), number % 2 == 0));
+    await().atMost(SOON).until(() -> payments.get() > ACCOUNTS);
   }
 
   /** The sum of all balances, once no transfer is under way. */

@@ -94,7 +94,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         scheduler,
         new CallSweeper(scheduler, this::sweep),
         options.outstanding(),
-        clock);
+        clock,
+        children::isPaused);
     children
         .host()
         .ifPresent(host -> host.deliveries()
@@ -166,6 +167,11 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   /** Whether one-way calls of this node have yet to reach a mailbox, so that they would be lost if it left. */
   public boolean hasUndelivered() {
     return outgoing.hasUndelivered();
+  }
+
+  /** The children to which calls of this node are in flight. */
+  public Stream<String> receivers() {
+    return outgoing.receivers();
   }
 
   /** The children to which this node has made one-way calls without a deadline that have not ended. */

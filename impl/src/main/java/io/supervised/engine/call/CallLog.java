@@ -240,4 +240,10 @@ public interface CallLog extends BasicLogger {
           "%s() was not run, because it would block the event loop '%s'. Annotate the caller with @Blocking or"
               + " @RunOnVirtualThread, or use a method that returns a CompletionStage, such as Child.callAsync")
   IllegalStateException onEventLoop(String method, String thread);
+
+  @Message(
+      id = 1790,
+      value =
+          "The call to child '%s' did not run, because the restore of a backup is running or was interrupted. Try again when it is complete; an operator must repeat an interrupted restore")
+  NotExecutedException restoring(String child);
 }

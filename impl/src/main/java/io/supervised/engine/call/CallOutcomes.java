@@ -148,6 +148,10 @@ final class CallOutcomes {
     return failure(() -> CallLog.LOG.quorumLost(call.child()));
   }
 
+  Outcome restoring(PendingCall call) {
+    return failure(() -> CallLog.LOG.restoring(call.child()));
+  }
+
   Outcome leaving(PendingCall call) {
     return failure(() -> CallLog.LOG.leaving(call.child()));
   }

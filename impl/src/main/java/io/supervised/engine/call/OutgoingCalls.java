@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,10 @@ final class OutgoingCalls {
   private final CallOutcomes outcomes;
   private final CallSweeper sweep;
   private final LongSupplier clock;
+
+  /** Whether the restore of a backup has paused a child. */
+  private final Predicate<String> paused;
+
   private final Map<String, CallOutbox> outboxes = new ConcurrentHashMap<>();
   private final CallOutbox.Shared shared;
   private volatile boolean closed;
@@ -32,7 +37,9 @@ final class OutgoingCalls {
       Scheduler scheduler,
       CallSweeper sweep,
       int capacity,
-      LongSupplier clock) {
+      LongSupplier clock,
+      Predicate<String> paused) {
+    this.paused = paused;
     this.cluster = cluster;
     this.streams = streams;
     this.outcomes = outcomes;
@@ -51,6 +58,10 @@ final class OutgoingCalls {
     return !outboxes.isEmpty();
   }
 
+  Stream<String> receivers() {
+    return outboxes.keySet().stream();
+  }
+
   Stream<String> oneWayReceivers() {
     return outboxes.values().stream().filter(CallOutbox::hasOneWayCalls).map(CallOutbox::child);
   }
@@ -61,6 +72,9 @@ final class OutgoingCalls {
 
   /** Accepts a call; its outcome is known by its deadline. */
   void add(PendingCall call) {
+    if (paused.test(call.child())) {
+      throw CallLog.LOG.restoring(call.child());
+    }
     CallOutbox outbox;
     do {
       if (closed) {
@@ -80,11 +94,17 @@ final class OutgoingCalls {
     return outbox != null && outbox.withdraw(call);
   }
 
-  /** Ends expired calls, and calls that cannot be sent because the node has lost quorum. Retries those whose child is starting. */
+  /**
+   * Ends expired calls, and calls that cannot be sent because of a restore or a lost quorum. Retries those whose child
+   * is starting.
+   */
   void sweep() {
     boolean lost = cluster.hasLostQuorum();
     for (CallOutbox outbox : outboxes.values()) {
       outbox.expire(clock.getAsLong());
+      if (paused.test(outbox.child())) {
+        outbox.failWaiting(call -> true, outcomes::restoring);
+      }
       outbox.retryIfStarting();
       if (lost) {
         outbox.failWaiting(call -> !call.isRepeatable(), outcomes::quorumLost);

@@ -64,6 +64,11 @@ record LocalCallees(
   }
 
   @Override
+  public boolean isPaused(String name) {
+    return segments.pause().refusesCallsTo(name);
+  }
+
+  @Override
   public boolean lacksReplica(String name) {
     return segments.lacksReplica(name);
   }

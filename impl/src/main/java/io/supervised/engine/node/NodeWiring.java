@@ -436,6 +436,7 @@ public final class NodeWiring {
         survey,
         host,
         calls.router().counts(),
+        () -> segments.pause().incomplete().isPresent(),
         () -> connections.registration().flatMap(NodeRegistration::problem));
     health.watchDatabases(connections.proof(), ProtocolSetup.databases(configuration));
     if (connections.network().sockets() instanceof TlsSocketFactory tls

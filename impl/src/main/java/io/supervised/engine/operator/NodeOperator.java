@@ -45,6 +45,12 @@ public interface NodeOperator {
   /** Whether an observer of a durable event of this child runs on this node. */
   CompletionStage<Boolean> isObserving(String child);
 
+  /**
+   * Stops or resumes the children of this node, as the marker of the last restore demands. Replies with a paused child
+   * whose instance, observers or incoming calls have yet to end here. From format level 6.
+   */
+  CompletionStage<Optional<String>> followRestore();
+
   NodeFacts facts();
 
   NodeActivity activity();

@@ -108,6 +108,11 @@ public final class ChildController {
     return activation;
   }
 
+  /** Whether the child has no instance, and waits for no restart. */
+  public boolean isStopped() {
+    return activation.isIdle();
+  }
+
   /** Whether nothing is left to do for this child. */
   boolean isFinished() {
     return !isWanted() && activation.isIdle() && !decision.isAwaited() && !decision.isMoving();

@@ -104,7 +104,10 @@ public interface Registrar {
    */
   CompletionStage<Reply> refer(String child, int segment, long moves);
 
-  /** Records the start or the end of a restore. */
+  /** Records the start of a restore during which no child may run. Needs format level 6. */
+  CompletionStage<Reply> pauseForRestore(RestoreMarker marker);
+
+  /** Records the end of a restore, or the start of one without a pause. */
   CompletionStage<Reply> markRestore(RestoreMarker marker);
 
   /** Loads children of a backup without starting them. A child that exists and may not be replaced is a conflict. */

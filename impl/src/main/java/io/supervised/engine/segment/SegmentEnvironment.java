@@ -11,6 +11,7 @@ import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -98,5 +99,15 @@ public interface SegmentEnvironment {
   /** The reason for refusing new children, if a node is near its heap limit. */
   default Optional<String> memoryShortage() {
     return Optional.empty();
+  }
+
+  /** Whether a child must not run until the restore of a backup is complete. */
+  default boolean isPaused(String child) {
+    return false;
+  }
+
+  /** False if another restore has begun since that one. */
+  default boolean isLatestRestore(UUID restore) {
+    return true;
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.segment;
 
+import io.supervised.NotExecutedException;
 import io.supervised.RestartLimit;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreOutcomeUnknownException;
@@ -98,4 +99,20 @@ public interface SegmentLog extends BasicLogger {
       value =
           "The state of entity '%s' is gone, because its node failed while it deleted the entity. This node completes the deletion. Repeat the operation")
   StateUnavailableException beingDeleted(String child);
+
+  @Message(
+      id = 365,
+      value =
+          "Child '%s' cannot be terminated or moved, because a restore is running or was interrupted. Try again when it is complete")
+  NotExecutedException restoring(String child);
+
+  @Message(id = 366, value = "Another restore has begun since this one. Let that end first")
+  IllegalStateException restoreSuperseded();
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 367,
+      value =
+          "This node runs no children until the restore of a backup is complete. If it was interrupted, run 'restore' again with the same file and options")
+  void pausedForRestore();
 }

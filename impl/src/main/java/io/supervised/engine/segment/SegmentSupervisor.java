@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -353,6 +354,21 @@ public final class SegmentSupervisor {
     }
   }
 
+  /** Stops or starts the children when a restore pauses or resumes them. */
+  public void reconcileAll() {
+    if (isOpen()) {
+      names.children().forEach(this::reconcile);
+    }
+  }
+
+  /** The children that have an activation, or are moving to another segment. */
+  public Stream<String> busy() {
+    return names.children().stream()
+        .filter(child -> !child.isStopped()
+            || (isOpen() && child.entry().desired() instanceof DesiredState.Moved))
+        .map(ChildController::name);
+  }
+
   /** Reconciles a child after a change to other children. */
   public void reconcile(String child) {
     withController(child, controller -> {});
@@ -363,7 +379,9 @@ public final class SegmentSupervisor {
     boolean waits =
         isOpen() && controller.activation().isIdle() && suspended.contains(controller.name());
     if (!waits) {
-      controller.reconcile(phase == Phase.OPEN);
+      // A paused child stops as if its segment were closed, but completes a move.
+      boolean paused = controller.isWanted() && context.node().isPaused(controller.name());
+      controller.reconcile(phase == Phase.OPEN && !paused);
     }
     names.dropIfFinished(controller);
   }

@@ -51,7 +51,8 @@ class OutboxTest {
       transport::schedule,
       new CallSweeper(transport::schedule, () -> false),
       100,
-      () -> 0);
+      () -> 0,
+      child -> false);
 
   @Test
   void after_a_refusal_one_call_probes_and_the_others_follow_its_reply() {

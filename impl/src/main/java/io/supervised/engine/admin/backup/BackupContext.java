@@ -48,7 +48,7 @@ public record BackupContext(
     NodeSurvey survey) {
 
   /** Outlasts a failover, and the shutdown of a child that is replaced. */
-  private static final Duration DEADLINE = Duration.ofMinutes(5);
+  static final Duration DEADLINE = Duration.ofMinutes(5);
 
   RegistryLookup lookup() {
     return new RegistryLookup(registry, names::homeOf);
@@ -99,6 +99,10 @@ public record BackupContext(
   /** Asks a member to replicate the states of its children. Replies with names for which that failed. */
   CompletableFuture<List<String>> saveStates(String member) {
     return survey.ask(member, DEADLINE, node -> node.call(NodeOperator::saveStates));
+  }
+
+  CompletableFuture<Optional<String>> followRestore(String member) {
+    return survey.ask(member, DEADLINE, node -> node.call(NodeOperator::followRestore));
   }
 
   CompletableFuture<RecordedWrites> recordWrites(

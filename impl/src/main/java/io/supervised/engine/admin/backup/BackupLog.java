@@ -174,6 +174,28 @@ public interface BackupLog extends BasicLogger {
   String rowsNotRestored(List<String> beans);
 
   @Message(
+      id = 1485,
+      value =
+          "Node '%s' is below format level 6, so the children were not paused for the restore. If they were called or had work of their own meanwhile, upgrade all nodes and repeat it with --replace")
+  String notPaused(String node);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 1486, value = "The restore waits for %s")
+  void waitsFor(String what);
+
+  @Message(
+      id = 1487,
+      value =
+          "The cluster has not paused within %s, because the restore still waits for %s. Restart that node")
+  NotExecutedException pauseTimedOut(String limit, String what);
+
+  @Message(
+      id = 1488,
+      value =
+          "Nothing was restored: --replace must pause all children, but node '%s' is below format level 6. Upgrade or stop it, remove supervised.cluster.format-level if it is set, or restore into an empty cluster")
+  NotExecutedException cannotPause(String node);
+
+  @Message(
       id = 1489,
       value =
           "A restore ran during the backup, so children may be missing or of different moments. Take a new backup")

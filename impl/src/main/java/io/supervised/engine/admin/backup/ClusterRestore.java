@@ -3,7 +3,6 @@ package io.supervised.engine.admin.backup;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -12,9 +11,9 @@ import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.segment.hosting.RestorePause;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Restores backups through this node, one at a time. It changes nothing before the file and the cluster have been checked. Thread-safe. */
 public final class ClusterRestore {
 
-  /** How often a node looks for an unfinished restore. */
-  public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-
   private final BackupContext node;
   private final Semaphore idle = new Semaphore(1);
   private volatile @Nullable RestoreRun running;
@@ -37,13 +33,9 @@ public final class ClusterRestore {
   }
 
   /** Reports a restore that is running or was interrupted, through whichever node. */
-  public static List<Problem> problems(ChildRegistry registry) {
-    return RestoreMarker.in(registry)
-        .filter(marker -> !marker.complete())
-        .map(marker ->
-            new Problem("restore-incomplete", BackupLog.LOG.incompleteRestore(), 1, marker.time()))
-        .stream()
-        .toList();
+  public static Problem problem(RestoreMarker incomplete) {
+    return new Problem(
+        "restore-incomplete", BackupLog.LOG.incompleteRestore(), 1, incomplete.time());
   }
 
   /** The progress of the restore through this node, in percent; empty if none is writing. */
@@ -94,6 +86,9 @@ public final class ClusterRestore {
       }
     });
     if (replace) {
+      RestorePause.outdatedMember(node.requireQuorum()).ifPresent(member -> {
+        throw BackupLog.LOG.cannotPause(member);
+      });
       return new RestoreRun(node, backup, RestoreRun.Mode.REPLACE);
     }
     RestoreMarker last = RestoreMarker.in(node.registry()).orElse(null);

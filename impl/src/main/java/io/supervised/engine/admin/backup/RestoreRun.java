@@ -6,7 +6,6 @@ import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildLocator;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
@@ -29,9 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Writes a verified backup into the cluster in three passes. The first stops and loads the declared children, so that they create no
- * others. The second loads the rest. The third starts those that were active. Every step is idempotent. Not thread-safe, except for
- * {@link #percent}.
+ * Writes a verified backup into the cluster in three passes, during a {@link ClusterPause}. The first loads the declared
+ * children, the second loads the rest, and the third marks those that were active as running. That order matters only
+ * if a member cannot pause. Every step is idempotent. Not thread-safe, except for {@link #percent}.
  */
 final class RestoreRun {
 
@@ -73,17 +72,18 @@ final class RestoreRun {
   RestoreResult apply(SpooledBackup backup) {
     BackupHeader header = summary.header();
     Instant time = Collections.max(List.of(Instant.now(), header.taken()));
+    ClusterPause pause = new ClusterPause(node, id, time);
     try {
       if (segments.rehashes()) {
         backup.read(segments::learn);
       }
-      mark(new RestoreMarker(id, time, false));
+      pause.begin(notes::add);
       loadAll(backup, entry -> !RestoreOrder.isOccupied(entry));
       loadAll(backup, RestoreOrder::isOccupied);
       backup.read(this::activate);
       activations.flush();
-      mark(new RestoreMarker(id, time, true));
-    } catch (IOException | SupervisedException failed) {
+      pause.end();
+    } catch (IOException | SupervisedException | IllegalStateException failed) {
       throw BackupLog.LOG.interrupted(String.valueOf(failed.getMessage()));
     }
     for (BackupSummary.Gap gap : summary.gaps()) {
@@ -95,10 +95,6 @@ final class RestoreRun {
     node.transactionalBeans().map(BackupLog.LOG::rowsNotRestored).ifPresent(notes::add);
     notes.forEach(BackupLog.LOG::warn);
     return new RestoreResult(restored, skipped, warnings, notes);
-  }
-
-  private void mark(RestoreMarker marker) {
-    ask(node.names().homeRegistrarOf(RestoreMarker.NAME), holder -> holder.markRestore(marker));
   }
 
   private void loadAll(SpooledBackup backup, Predicate<ChildEntry> which) throws IOException {

@@ -26,6 +26,7 @@ import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.operator.UnitDecision;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.hosting.RestorePause;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,11 +42,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Executes operators' requests on this node. Thread-safe.
  *
  * @param codec reads and writes states
+ * @param receivers supplies the children to which calls of this node are in flight
  * @param executor runs requests, which block and may load the application's classes
  */
 public record LocalOperator(
@@ -56,6 +59,7 @@ public record LocalOperator(
     Optional<Store> store,
     Supplier<CallerCounts> callers,
     Supplier<List<Problem>> problemSource,
+    Supplier<Stream<String>> receivers,
     WriteRecorder recorder,
     Executor executor)
     implements NodeOperator {
@@ -84,6 +88,19 @@ public record LocalOperator(
   @Override
   public CompletionStage<Boolean> isObserving(String child) {
     return CompletableFuture.completedFuture(host.deliveries().observerTurns().isObserving(child));
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> followRestore() {
+    RestorePause pause = segments.pause();
+    return pause
+        .refresh()
+        .thenApplyAsync(
+            running -> running.or(
+                () -> Stream.concat(host.deliveries().observerTurns().observed(), receivers.get())
+                    .filter(pause::covers)
+                    .findAny()),
+            executor);
   }
 
   @Override

@@ -31,6 +31,11 @@ public interface LocalChildren {
     return false;
   }
 
+  /** Whether this node must not call a child, wherever that belongs, because a backup is being restored. */
+  default boolean isPaused(String name) {
+    return false;
+  }
+
   /** Whether no node has a current replica of the segment of a child or a registrar. */
   default boolean lacksReplica(String name) {
     return false;

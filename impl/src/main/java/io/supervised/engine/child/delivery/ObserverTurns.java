@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Runs the observers of durable events one at a time for each name. An observer can outlive the activation that has started it, so
@@ -39,6 +40,11 @@ public final class ObserverTurns {
   /** Whether an observer for a name runs on this node, or is about to. */
   public boolean isObserving(String child) {
     return last.containsKey(child);
+  }
+
+  /** The names for which {@link #isObserving} holds. */
+  public Stream<String> observed() {
+    return last.keySet().stream();
   }
 
   /** Whether the node is leaving, so that its children leave their events to their next activations. */

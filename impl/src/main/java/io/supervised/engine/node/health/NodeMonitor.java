@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -51,6 +52,7 @@ public final class NodeMonitor {
   private final NodeSurvey survey;
   private final ChildHost host;
   private final CallerCounts callers;
+  private final BooleanSupplier restoring;
   private final ClusterProblems problems;
   private final List<CertificateMonitor> certificates = new ArrayList<>();
 
@@ -61,6 +63,7 @@ public final class NodeMonitor {
       NodeSurvey survey,
       ChildHost host,
       CallerCounts callers,
+      BooleanSupplier restoring,
       Supplier<Optional<Problem>> discoveryProblem) {
     this.certificateWarning = configuration.admin().certificateWarning();
     this.lifecycle = lifecycle;
@@ -68,6 +71,7 @@ public final class NodeMonitor {
     this.survey = survey;
     this.host = host;
     this.callers = callers;
+    this.restoring = restoring;
     Discovery discovery = configuration.cluster().discovery();
     this.membership = new MembershipProblems(
         discovery instanceof HostsDiscovery ? discovery.addresses() : List.of(), Instant::now);
@@ -137,7 +141,8 @@ public final class NodeMonitor {
     loop.post(new Tick());
     boolean live = loop.awaitUninterruptibly(now -> !now.equals(before), LIVENESS_TIMEOUT);
     NodeId self = before.self().id();
-    boolean acceptsChildren = !before.isDraining(self) && !before.isLeaving(self);
+    boolean acceptsChildren =
+        !restoring.getAsBoolean() && !before.isDraining(self) && !before.isLeaving(self);
     return new NodeHealth(true, acceptsChildren && (!readyWithQuorum || before.hasQuorum()), live);
   }
 

@@ -33,6 +33,7 @@ final class HostEnvironment implements SegmentEnvironment {
   private final SegmentThreads threads;
   private final GroupWatch groups;
   private final EntityExpiry expiry;
+  private final RestorePause pause;
   private final Supplier<Optional<String>> memoryShortage;
   private @Nullable Member member; // this node at the last query
   private ClusterNode self = new ClusterNode("", new UUID(0, 0));
@@ -45,6 +46,7 @@ final class HostEnvironment implements SegmentEnvironment {
       SegmentThreads threads,
       GroupWatch groups,
       EntityExpiry expiry,
+      RestorePause pause,
       Supplier<Optional<String>> memoryShortage) {
     this.plan = plan;
     this.state = state;
@@ -52,6 +54,7 @@ final class HostEnvironment implements SegmentEnvironment {
     this.threads = threads;
     this.groups = groups;
     this.expiry = expiry;
+    this.pause = pause;
     this.memoryShortage = memoryShortage;
   }
 
@@ -157,5 +160,15 @@ final class HostEnvironment implements SegmentEnvironment {
   @Override
   public Optional<String> memoryShortage() {
     return memoryShortage.get();
+  }
+
+  @Override
+  public boolean isPaused(String child) {
+    return pause.covers(child);
+  }
+
+  @Override
+  public boolean isLatestRestore(UUID restore) {
+    return pause.isLatest(restore);
   }
 }

@@ -81,6 +81,7 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentThreads threads;
   private final SegmentCommandSender commands;
   private final CommandLimit limit;
+  private final RestorePause pause;
   private final SegmentReader reader;
   private final PlacedNames names;
 
@@ -113,7 +114,8 @@ public final class SegmentHost implements AutoCloseable {
     this.threads = threads;
     this.limit = new CommandLimit(plan.maxQueuedCommands());
     GroupWatch groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
-    this.reader = new SegmentReader(plan, registry, threads, names, groups);
+    this.pause = new RestorePause(registry, state, threads, segments.values());
+    this.reader = new SegmentReader(plan, registry, threads, names, groups, pause);
     this.names = names;
     this.commands = commands;
     this.commits =
@@ -122,7 +124,14 @@ public final class SegmentHost implements AutoCloseable {
     EntityExpiry expiry = new EntityExpiry(plan::bean, children);
     this.entities = new StoredEntities(plan.beans(), children.stateCodec(), expiry);
     this.environment = new HostEnvironment(
-        plan, state, events, threads, groups, expiry, () -> memory.flatMap(MemoryGuard::refusal));
+        plan,
+        state,
+        events,
+        threads,
+        groups,
+        expiry,
+        pause,
+        () -> memory.flatMap(MemoryGuard::refusal));
 
     this.maintenance = new SegmentMaintenance(
         segments.values(), plan.hashed(), registry, reader, threads, groups, restored);
@@ -170,6 +179,10 @@ public final class SegmentHost implements AutoCloseable {
       }
     }
     return names.segmentOf(child).orElse(home);
+  }
+
+  public RestorePause pause() {
+    return pause;
   }
 
   public SegmentThreads threads() {
@@ -358,7 +371,9 @@ public final class SegmentHost implements AutoCloseable {
   /** Whether this node is opening the segment of a name, or starting its child. */
   public boolean isAboutToStart(String child) {
     SegmentSupervisor segment = find(segmentOf(child));
-    return segment != null && (segment.isLoading() || segment.isStarting(child));
+    return segment != null
+        && !pause.covers(child)
+        && (segment.isLoading() || segment.isStarting(child));
   }
 
   /** Whether this node holds the segment of a name, and needs the archive to start its child. */
@@ -475,7 +490,7 @@ public final class SegmentHost implements AutoCloseable {
   /** Whether there is definitely no child of that name, which this node knows only for its own segments. */
   public boolean lacks(String child) {
     SegmentSupervisor present = find(segmentOf(child));
-    return present != null && present.lacks(child);
+    return present != null && !pause.covers(child) && present.lacks(child);
   }
 
   /** Whether the absence of a child that this node {@link #lacks} would survive a failover. If not, the holder begins to replicate it. */

@@ -37,18 +37,21 @@ final class SegmentReader implements EntityScan.Entries {
   private final SegmentThreads threads;
   private final PlacedNames names;
   private final GroupWatch groups;
+  private final RestorePause pause;
 
   SegmentReader(
       SegmentPlan plan,
       ChildRegistry registry,
       SegmentThreads threads,
       PlacedNames names,
-      GroupWatch groups) {
+      GroupWatch groups,
+      RestorePause pause) {
     this.plan = plan;
     this.registry = registry;
     this.threads = threads;
     this.names = names;
     this.groups = groups;
+    this.pause = pause;
   }
 
   // ---- segments and keys
@@ -118,6 +121,9 @@ final class SegmentReader implements EntityScan.Entries {
    * @param storeFailing whether the archive is known to be unavailable
    */
   Names resident(int segment, Supplier<Stream<String>> required, boolean storeFailing) {
+    if (segment != HeldSegments.LOCAL || !plan.declaredIn(segment).isEmpty()) {
+      pause.catchUp(); // before a child of the segment can start
+    }
     Names read = entries(segment, false, storeFailing);
     if (read.omitted() > 0 || archiveOf(segment).isPresent()) {
       List<String> missing = Stream.concat(

@@ -141,7 +141,7 @@ public final class DueWakeup {
       checkSoonIfImminent(now);
       return;
     }
-    int limit = host.isStoreRefusing() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
+    int limit = !children.mayWake() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
 
     threads.execute(() -> {
       indexes.keySet().retainAll(new HashSet<>(hosted));

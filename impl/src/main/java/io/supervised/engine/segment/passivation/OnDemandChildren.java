@@ -161,6 +161,11 @@ public final class OnDemandChildren {
         .filter(bean -> allowsName(name, bean) && EntityType.permits(beans, bean, name));
   }
 
+  /** False while an activation could not be stored, or would have to wait for the end of a restore. */
+  boolean mayWake() {
+    return !host.isStoreRefusing() && !segments.pause().isInEffect();
+  }
+
   public LegacyPassivation legacy() {
     return legacy;
   }

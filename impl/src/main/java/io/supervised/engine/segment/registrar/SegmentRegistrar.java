@@ -20,6 +20,7 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.entity.DeferredTermination;
@@ -76,7 +77,8 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   }
 
   private CompletionStage<Reply> start(StartOrder order) {
-    if (!segment.mayDecide()) {
+    if (!segment.mayDecide()
+        || (isPaused(order.child()) && OperationIds.isFirstCall(order.operation()))) {
       return Reply.unsettled();
     }
     StoredSpec spec = segment.context().node().intern(StoredSpec.decoded(order.spec()));
@@ -144,6 +146,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     ChildEntry entry = segment.known(child);
     if (entry != null && entry.wasTerminatedBy(operation)) {
       return segment.decide(child, name -> name.replyWhenTerminated(stopped));
+    }
+    if (isPaused(child)) {
+      return new SegmentRestore(segment).terminate(child, operation);
     }
     DeferredTermination deferred = new DeferredTermination(segment, child, operation, stopped);
     if (entry != null && deferred.isInDoubt(entry)) {
@@ -344,6 +349,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> move(String child, UUID operation, int to, String constraint) {
+    if (isPaused(child)) {
+      return CompletableFuture.failedStage(SegmentLog.LOG.restoring(child));
+    }
     return unlessUnsaved(
         child,
         () ->
@@ -374,6 +382,15 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return entry != null && entry.isPassivated();
   }
 
+  private boolean isPaused(String child) {
+    return segment.context().node().isPaused(child);
+  }
+
+  @Override
+  public CompletionStage<Reply> pauseForRestore(RestoreMarker marker) {
+    return new SegmentRestore(segment).pause(marker);
+  }
+
   @Override
   public CompletionStage<Reply> markRestore(RestoreMarker marker) {
     return new SegmentRestore(segment).mark(marker);
@@ -391,7 +408,12 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   private CompletionStage<List<Reply>> restoring(
       List<RestoreOrder> orders, Function<RestoreOrder, CompletionStage<Reply>> step) {
-    return all(orders, order -> ifOpen(order.child().name(), () -> step.apply(order)));
+    return all(
+        orders,
+        order -> ifOpen(
+            order.child().name(),
+            () -> new SegmentRestore(segment)
+                .unlessSuperseded(order.restore(), () -> step.apply(order))));
   }
 
   private SegmentMoves moves() {

@@ -23,13 +23,16 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RestoreOrder;
 import io.supervised.engine.segment.SegmentContext;
+import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +41,41 @@ import org.jspecify.annotations.Nullable;
  */
 record SegmentRestore(SegmentSupervisor segment) {
 
+  CompletionStage<Reply> pause(RestoreMarker marker) {
+    return write(marker.asPause());
+  }
+
   CompletionStage<Reply> mark(RestoreMarker marker) {
+    return marker.complete()
+        ? unlessSuperseded(marker.id(), () -> write(marker.asState()))
+        : write(marker.asState());
+  }
+
+  /** Two restores can run at once through different nodes. The earlier must not undo the later, or end its pause. */
+  CompletionStage<Reply> unlessSuperseded(UUID restore, Supplier<CompletionStage<Reply>> step) {
+    return segment.context().node().isLatestRestore(restore)
+        ? step.get()
+        : CompletableFuture.failedStage(SegmentLog.LOG.restoreSuperseded());
+  }
+
+  /**
+   * A paused child cannot end its units or deliver its events. Only the restore may therefore terminate it, in order to
+   * load it into another segment.
+   */
+  CompletionStage<Reply> terminate(String name, UUID operation) {
+    if (!segment.context().node().isLatestRestore(operation)) {
+      return CompletableFuture.failedStage(SegmentLog.LOG.restoring(name));
+    }
+    ChildEntry known = segment.known(name);
+    return known != null && (known.shouldRun() || known.isPassivated())
+        ? segment.decide(name, child -> child.terminate(operation, true))
+        : Reply.of(Kind.ABSENT).now();
+  }
+
+  private CompletionStage<Reply> write(DesiredState.SavedState marker) {
     return segment.mayDecide()
         ? segment
-            .importState(RestoreMarker.NAME, marker.asState())
+            .importState(RestoreMarker.NAME, marker)
             .thenApply(outcome -> Reply.of(outcome.isSafe() ? Kind.DONE : Kind.UNSETTLED))
         : Reply.unsettled();
   }
@@ -56,12 +90,12 @@ record SegmentRestore(SegmentSupervisor segment) {
       return Reply.of(Kind.CONFLICT).now();
     }
     ChildController present = segment.controller(name);
-    if (present != null && present.isWanted()) {
+    if (present != null && present.isWanted() && !segment.context().node().isPaused(name)) {
       // the instance must be gone first, or its last snapshot would overwrite the restored state
       return segment
           .decide(name, child -> child.terminate(order.restore(), true))
           .thenCompose(stopped -> Reply.unsettled());
-    } else if (present != null) {
+    } else if (present != null && !(present.isWanted() && present.isStopped())) {
       return Reply.unsettled();
     }
     Optional<DesiredState.SavedState> state = order

@@ -9,6 +9,7 @@ import io.supervised.engine.admin.cli.ExitCodes;
 import io.supervised.engine.testing.BackupCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class BackupCommandsTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     serve("/api/token", "{}".getBytes(UTF_8));
     node.start();
     earlier = backup();

@@ -5,6 +5,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.io.UncheckedIOException;
@@ -85,11 +86,13 @@ public final class RowIndex {
   /**
    * Whether a state has the status {@link #DEPENDENT}. The states of declared children and the nodes' own records have no start operation. Nor has
    * a deleted state, but a restart reads that with its tombstone. It keeps the status, so that a deletion adds no entries to the indexes.
+   * The marker of a restore has an operation, but a node must see it before it starts a child.
    */
   public static boolean isDependent(String key, @Nullable ChildEntry entry) {
     return RegistryKey.isPage(key)
         || (entry != null
             && entry.desired() instanceof DesiredState.SavedState saved
+            && !key.equals(RestoreMarker.KEY)
             && (!saved.startId().equals(DesiredState.NO_OPERATION)
                 || (saved.state().isNone() && !RegistryKey.isInternal(key))));
   }

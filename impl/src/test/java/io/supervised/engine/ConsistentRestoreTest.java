@@ -1,0 +1,189 @@
+package io.supervised.engine;
+
+import static io.supervised.engine.TransferBank.ACCOUNTS;
+import static io.supervised.engine.TransferBank.TOTAL;
+import static io.supervised.engine.TransferBank.account;
+import static io.supervised.engine.TransferBank.id;
+import static io.supervised.engine.testing.BackupCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.NotExecutedException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.TransferBank.Account;
+import io.supervised.engine.TransferBank.Mode;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.testing.LogCapture;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The total of a bank that keeps transferring money while a backup is restored into it. */
+@Tag("nodes")
+@Tag("proves:backup")
+class ConsistentRestoreTest {
+
+  @TempDir
+  private Path folder;
+
+  private final LogCapture log = new LogCapture();
+  private final TestDatabase database = new TestDatabase();
+  private final ExecutorService background = Executors.newCachedThreadPool();
+
+  @AfterEach
+  void stop() throws SQLException {
+    background.shutdownNow();
+    database.close();
+    log.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MEMORY", "PARTITIONED_STRICT_DATABASE"})
+  void reminders_callers_and_a_failover_tear_no_transfer(Mode mode) {
+    try (TransferBank bank = bank(mode)) {
+      List<ClusterSupervisor> nodes = bank.open("a", "b", "c");
+      ClusterSupervisor a = nodes.get(0);
+      bank.beginStandingOrders(a);
+      command(a, 0, "backup", backup());
+      CompletableFuture<Void> caller = CompletableFuture.runAsync(
+          () -> {
+            for (int from = 0; bank.paying.get(); from = (from + 2) % ACCOUNTS) {
+              try {
+                account(nodes.get(1), from).transfer(id(from + 1), 7);
+              } catch (SupervisedException failed) {
+                // the total is the same whether or not the transfer has happened
+              }
+            }
+          },
+          background);
+
+      new SteppedRestore(a, backup(), true).halfway(() -> FaultInjection.crash(nodes.get(2)));
+
+      bank.paying.set(false);
+      caller.join();
+      assertThat(total(a)).isEqualTo(TOTAL);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PARTITIONED_DIRECTORY", "PARTITIONED_STRICT_DATABASE"})
+  void nothing_runs_after_an_interruption_even_on_new_nodes(Mode mode) {
+    try (TransferBank bank = bank(mode)) {
+      ClusterSupervisor first = bank.open("a").get(0);
+      bank.beginStandingOrders(first);
+      command(first, 0, "backup", backup());
+      assertThatThrownBy(
+              () -> new SteppedRestore(first, backup(), true).halfway(SteppedRestore::fail))
+          .hasMessageContaining("SUPV01466");
+      int payments = bank.payments.get();
+      first.close();
+
+      List<ClusterSupervisor> nodes = List.of(bank.start("a"), bank.start("b"));
+      for (ClusterSupervisor node : nodes) {
+        assertThat(node.health().ready()).isFalse();
+        assertThat(node.health().started()).isTrue();
+        assertThatThrownBy(() -> account(node, 0).add(1))
+            .isExactlyInstanceOf(NotExecutedException.class)
+            .hasMessageContaining("SUPV01790");
+        assertThatThrownBy(() -> node.entities(Account.class).delete(id(0)))
+            .isInstanceOf(NotExecutedException.class)
+            .hasStackTraceContaining("SUPV00365");
+      }
+      assertThat(command(nodes.get(0), 1, "backup", backup(), "--overwrite")).contains("SUPV01480");
+      assertThat(bank.payments).hasValue(payments);
+
+      command(nodes.get(1), 0, "restore", backup(), "--replace");
+      assertThat(nodes).allMatch(node -> node.health().ready());
+      await().atMost(SOON).until(() -> bank.payments.get() > payments);
+      bank.paying.set(false);
+      assertThat(total(nodes.get(0))).isEqualTo(TOTAL);
+    }
+  }
+
+  @Test
+  void an_observer_of_a_later_event_cannot_credit_a_restored_account() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      ClusterSupervisor node = bank.open("a").get(0);
+      command(node, 0, "backup", backup());
+      account(node, 0).announce(id(1), 7);
+      await().atMost(SOON).until(bank.observations::hasQueuedThreads);
+
+      CompletableFuture<Void> restore = CompletableFuture.runAsync(
+          () -> new SteppedRestore(node, backup(), true).run(command -> {}), background);
+      await()
+          .atMost(SOON)
+          .until(() -> restore.isDone() || !log.with("SUPV01486").isEmpty());
+      bank.observations.release();
+      restore.join();
+
+      assertThat(total(node)).isEqualTo(TOTAL);
+    }
+  }
+
+  @Test
+  void a_restore_gives_way_to_a_later_one() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      ClusterSupervisor node = bank.open("a").get(0);
+      command(node, 0, "backup", backup());
+
+      assertThatThrownBy(() -> new SteppedRestore(node, backup(), true).halfway(() -> {
+            command(node, 0, "restore", backup(), "--replace");
+            IntStream.range(0, ACCOUNTS).forEach(number -> account(node, number).add(1));
+          }))
+          .hasMessageContaining("SUPV00366");
+
+      assertThat(total(node)).isEqualTo(TOTAL + ACCOUNTS);
+    }
+  }
+
+  @Test
+  void with_the_previous_release_only_a_plain_restore_is_possible() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      command(bank.open("a").get(0), 0, "backup", backup());
+    }
+    try (TransferBank bank = new TransferBank("level-5", ConsistentRestoreTest::atLevel5)) {
+      ClusterSupervisor node = bank.start("a");
+      assertThat(command(node, 1, "restore", backup(), "--replace")).contains("SUPV01488");
+      assertThat(command(node, 0, "restore", backup())).contains("SUPV01485");
+      assertThat(total(node)).isEqualTo(TOTAL);
+    }
+  }
+
+  private TransferBank bank(Mode mode) {
+    return new TransferBank("restored-bank", mode.settings(folder, database));
+  }
+
+  private Path backup() {
+    return folder.resolve("backup");
+  }
+
+  private long total(ClusterSupervisor node) {
+    return TransferBank.total(node, folder.resolve("scratch"));
+  }
+
+  private static Configuration atLevel5(Configuration usual) {
+    OwnershipOptions old = usual.ownership();
+    return usual.with(new OwnershipOptions(
+        old.lease(),
+        old.quorum(),
+        old.trustsRefusals(),
+        old.available(),
+        old.tieBreaker(),
+        old.waitForSilent(),
+        5));
+  }
+}
