@@ -50,7 +50,10 @@ public final class HealthProbes {
     return HealthCheckResponse.named(NAME).status(node.health().live()).build();
   }
 
-  /** Problems do not change the status: all nodes would leave the load balancer at once. Messages are omitted, since probes are public; a failed start is reported by the id of its message. */
+  /**
+   * No problem except an incomplete restore changes the status: all nodes would leave the load balancer at once.
+   * Messages are omitted, since probes are public; a failed start is reported by the id of its message.
+   */
   public static HealthCheckResponse readiness(ClusterSupervisor node) {
     ProblemList problems = node.problems();
     HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME)
