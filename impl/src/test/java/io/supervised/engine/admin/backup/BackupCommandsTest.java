@@ -107,6 +107,18 @@ class BackupCommandsTest {
   }
 
   @Test
+  void a_backup_that_lacks_pages_replaces_no_file_and_is_not_sent_to_the_previous_release()
+      throws IOException {
+    Path incomplete = Path.of("src/test/resources/backup/missing-pages.backup");
+    serve("/api/backup", Files.readAllBytes(incomplete));
+
+    assertThat(run(ExitCodes.FAILED, "backup", file, "--overwrite"))
+        .contains("SUPV04311", "account/keys");
+    assertThat(file).hasBinaryContent(earlier);
+    assertThat(run(ExitCodes.FAILED, "restore", incomplete)).contains("SUPV01499", "account/keys");
+  }
+
+  @Test
   void a_compressed_backup_is_recognized() {
     Path packed = Path.of("src/test/resources/released/06f1e28b/bank.backup.gz");
     assertThat(run(ExitCodes.FAILED, "restore", packed)).contains("SUPV01482");
