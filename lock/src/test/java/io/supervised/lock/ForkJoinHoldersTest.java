@@ -7,6 +7,7 @@ import io.supervised.junit.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -25,10 +26,11 @@ class ForkJoinHoldersTest {
   @Test
   void the_wait_for_a_lock_runs_no_other_task(TestCluster cluster) throws Exception {
     FencedLocks locks = cluster.node(0).get(FencedLocks.class);
-    ForkJoinPool pool = ForkJoinPool.commonPool();
+    // With a parallelism of 1, CompletableFuture would replace the pool itself with new threads.
+    Executor pool = stage -> ForkJoinPool.commonPool().execute(stage);
     FutureTask<List<CompletableFuture<Boolean>>> job = new FutureTask<>(() -> IntStream.range(0, 40)
         .mapToObj(number -> CompletableFuture.supplyAsync(
-            () -> locksWithinOtherWait(locks, "lock-" + number), pool::execute))
+            () -> locksWithinOtherWait(locks, "lock-" + number), pool))
         .toList());
     pool.execute(job);
 

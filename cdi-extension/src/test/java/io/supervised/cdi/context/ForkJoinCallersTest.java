@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.FutureTask;
@@ -110,10 +111,10 @@ class ForkJoinCallersTest {
   /** Queues the tasks from a worker of the common pool, and returns the numbers of those that succeed. */
   private static List<Integer> succeeding(IntConsumer task) throws Exception {
     // With a parallelism of 1, CompletableFuture would replace the pool itself with new threads.
-    ForkJoinPool pool = ForkJoinPool.commonPool();
+    Executor pool = stage -> ForkJoinPool.commonPool().execute(stage);
     FutureTask<List<CompletableFuture<Boolean>>> job =
         new FutureTask<>(() -> IntStream.range(0, TASKS)
-            .mapToObj(number -> CompletableFuture.runAsync(() -> task.accept(number), pool::execute)
+            .mapToObj(number -> CompletableFuture.runAsync(() -> task.accept(number), pool)
                 .handle((done, failure) -> failure == null))
             .toList());
     pool.execute(job);
