@@ -15,9 +15,8 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.TransferBank.Account;
 import io.supervised.engine.TransferBank.Mode;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
-import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -155,7 +154,7 @@ class ConsistentRestoreTest {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       command(bank.open("a").get(0), 0, "backup", backup());
     }
-    try (TransferBank bank = new TransferBank("level-5", ConsistentRestoreTest::atLevel5)) {
+    try (TransferBank bank = new TransferBank("level-5", TestNodes::atLevel5)) {
       ClusterSupervisor node = bank.start("a");
       assertThat(command(node, 1, "restore", backup(), "--replace")).contains("SUPV01488");
       assertThat(command(node, 0, "restore", backup())).contains("SUPV01485");
@@ -173,17 +172,5 @@ class ConsistentRestoreTest {
 
   private long total(ClusterSupervisor node) {
     return TransferBank.total(node, folder.resolve("scratch"));
-  }
-
-  private static Configuration atLevel5(Configuration usual) {
-    OwnershipOptions old = usual.ownership();
-    return usual.with(new OwnershipOptions(
-        old.lease(),
-        old.quorum(),
-        old.trustsRefusals(),
-        old.available(),
-        old.tieBreaker(),
-        old.waitForSilent(),
-        5));
   }
 }

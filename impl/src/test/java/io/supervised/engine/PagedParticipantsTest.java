@@ -17,7 +17,6 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Committer;
 import io.supervised.engine.registry.DesiredState;
@@ -129,7 +128,7 @@ class PagedParticipantsTest {
   /** A destination of level 5 does not read the pages of an intent. */
   @Test
   void at_level_5_the_source_of_a_move_completes_the_record() throws IOException {
-    try (PagedBank bank = new PagedBank("paged-move", PagedParticipantsTest::atLevel5)) {
+    try (PagedBank bank = new PagedBank("paged-move", TestNodes::atLevel5)) {
       ClusterSupervisor other = bank.start("b");
       await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(bank.node, other)));
       bank.lockPayees();
@@ -277,18 +276,6 @@ class PagedParticipantsTest {
       Instant taken = BackupReader.read(file, child -> {}).header().taken();
       DeliveryControl.useClocks(bank.node, () -> taken, InstantSource.system());
     }
-  }
-
-  private static Configuration atLevel5(Configuration usual) {
-    OwnershipOptions old = usual.ownership();
-    return usual.with(new OwnershipOptions(
-        old.lease(),
-        old.quorum(),
-        old.trustsRefusals(),
-        old.available(),
-        old.tieBreaker(),
-        old.waitForSilent(),
-        5));
   }
 
   private Path backup() {

@@ -28,9 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Writes a verified backup into the cluster in three passes, during a {@link ClusterPause}. The first loads the declared
- * children, the second loads the rest, and the third marks those that were active as running. That order matters only
- * if a member cannot pause. Every step is idempotent. Not thread-safe, except for {@link #percent}.
+ * Writes a verified backup into the cluster in three passes, during a {@link ClusterPause}. The first loads the
+ * declared children, the second loads the rest, and the third marks those that were active as running. That order
+ * matters only if a member cannot pause. Every step is idempotent. Not thread-safe, except for {@link #percent}.
  */
 final class RestoreRun {
 

@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.supervised.engine.admin.cli.ExitCodes;
 import io.supervised.engine.testing.BackupCluster;
+import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.Launcher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -138,12 +140,12 @@ class BackupCommandsTest {
       answer(exchange, "skipped 0".getBytes(UTF_8));
     });
     Path pipe = directory.resolve("pipe");
-    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    Process writer = new ProcessBuilder("cp", file.toString(), pipe.toString()).start();
+    Launcher.program("mkfifo", pipe).runChecked();
+    LaunchedProcess writer = Launcher.program("cp", file, pipe).start();
     try {
       run(ExitCodes.OK, command, pipe);
     } finally {
-      writer.destroy();
+      writer.close();
     }
     assertThat(uploaded.get()).isEqualTo(command.equals("restore") ? large : null);
   }
