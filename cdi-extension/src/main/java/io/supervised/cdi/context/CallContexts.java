@@ -5,6 +5,7 @@ import io.supervised.cdi.config.ContextOptions;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.cdi.transaction.AbandonedTransactions;
+import io.supervised.engine.base.thread.TaskLocal;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.commit.CallCommit.Invocation;
@@ -21,6 +22,7 @@ import java.lang.reflect.Method;
 import java.security.Principal;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -54,9 +56,7 @@ public final class CallContexts {
   private final AbandonedTransactions transactions;
   private final ThreadIdentity user = new ThreadIdentity(() -> participants().users());
   private final RoleRules rules = new RoleRules();
-
-  @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
-  private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
+  private final TaskLocal<Call> current = new TaskLocal<>();
 
   private volatile @Nullable Participants participants;
 
@@ -121,7 +121,7 @@ public final class CallContexts {
   public <V extends @Nullable Object> V restored(Method method, Callable<V> invocation)
       throws Exception {
     Propagators propagators = participants().propagators();
-    Call call = propagators.isEmpty() ? null : current.get();
+    Call call = propagators.isEmpty() ? null : current.ofThread();
     return call != null && call.method().equals(method)
         ? propagators.with(call.context().values(), invocation)
         : invocation.call();
@@ -171,8 +171,17 @@ public final class CallContexts {
       if (RegistrarNames.isRegistrar(child) || participants().isEmpty()) {
         return trace;
       }
-      return new CallContext(user.current(), participants().propagators().capture(), trace)
-          .encode();
+      return new CallContext(user.current(), ownValues(), trace).encode();
+    }
+
+    /** A task that runs within the wait of a call must not pass on the values of that call. */
+    private Map<String, String> ownValues() {
+      Map<String, String> values = participants().propagators().capture();
+      Call call = values.isEmpty() ? null : current.ofThread();
+      if (call != null && current.get() == null) {
+        values.entrySet().removeAll(call.context().values().entrySet());
+      }
+      return values;
     }
 
     @Override
@@ -185,19 +194,18 @@ public final class CallContexts {
         rules.check(bean, method, context.identity());
       }
       ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
-      Call outer = current.get();
-      current.set(new Call(method, context));
       return new ContextPropagation.Scope() {
         @Override
         public @Nullable Object run(Invocation call)
             throws IllegalAccessException, InvocationTargetException {
-          return user.<@Nullable Object, IllegalAccessException, InvocationTargetException>actAs(
-              context.identity(), call::invoke);
+          return current.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
+              new Call(method, context),
+              () -> user.<@Nullable Object, IllegalAccessException, InvocationTargetException>actAs(
+                  context.identity(), call::invoke));
         }
 
         @Override
         public void close() {
-          current.set(outer);
           trace.close();
         }
       };

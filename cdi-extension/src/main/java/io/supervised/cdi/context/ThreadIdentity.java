@@ -27,7 +27,13 @@ final class ThreadIdentity implements CallerIdentity {
       return Identity.ANONYMOUS;
     }
     Identity user = acting.get();
-    return user == null ? lookup.current() : user;
+    if (user != null) {
+      return user;
+    }
+    // A task that runs within the wait of a local call finds the login of that call in the thread's
+    // request.
+    Identity login = lookup.current();
+    return login.equals(acting.ofThread()) ? Identity.ANONYMOUS : login;
   }
 
   /** Runs a block as a user. */

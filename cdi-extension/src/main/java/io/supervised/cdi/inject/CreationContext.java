@@ -27,7 +27,7 @@ public final class CreationContext {
   }
 
   boolean isCreating(Class<?> type) {
-    Frame frame = current.get();
+    Frame frame = current.ofThread(); // no application code has run yet, and so no other task
     return frame != null && frame.creating() == type;
   }
 
@@ -43,7 +43,7 @@ public final class CreationContext {
 
   /** Continues the creation of the real instance, so that its dependencies resolve to stubs. */
   <V extends @Nullable Object> V opened(Supplier<V> work) {
-    Frame frame = current.get();
+    Frame frame = current.ofThread();
     return frame == null ? work.get() : current.with(new Frame(frame.child(), null), work::get);
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import io.supervised.engine.base.thread.QueuedStages;
 import io.supervised.engine.child.commit.CallTransactions;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -33,7 +34,7 @@ public class TransactionInterceptor {
     call.begin(registry.track(), false);
     Object result;
     try {
-      result = invocation.proceed();
+      result = QueuedStages.<@Nullable Object>excludedFrom(invocation::proceed);
     } catch (Exception | Error thrown) {
       if (call.isAtomic()) {
         registry.setRollbackOnly();

@@ -15,8 +15,11 @@ import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
 import io.supervised.engine.testing.SingleWorker;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.spi.CallContextPropagator;
+import io.supervised.spi.IdentitySource;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
@@ -24,8 +27,10 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
@@ -71,6 +76,10 @@ class ForkJoinCallersTest {
       step.run();
     }
 
+    String context() {
+      return caller.name().orElse("anonymous") + " of " + Tenants.CURRENT.get();
+    }
+
     @ReadOnly
     int cents() {
       return cents;
@@ -90,6 +99,47 @@ class ForkJoinCallersTest {
     }
   }
 
+  @RequestScoped
+  static class Login implements IdentitySource {
+    private String user;
+
+    void logIn(String name) {
+      user = name;
+    }
+
+    @Override
+    public Optional<String> name() {
+      return Optional.ofNullable(user);
+    }
+
+    @Override
+    public boolean isInRole(String role) {
+      return user != null;
+    }
+  }
+
+  @ApplicationScoped
+  static class Tenants implements CallContextPropagator {
+    static final ThreadLocal<String> CURRENT = new ThreadLocal<>();
+
+    @Override
+    public String name() {
+      return "tenant";
+    }
+
+    @Override
+    public String capture() {
+      return CURRENT.get();
+    }
+
+    @Override
+    public Scope restore(String value) {
+      String outer = CURRENT.get();
+      CURRENT.set(value);
+      return () -> CURRENT.set(outer);
+    }
+  }
+
   @BeforeAll
   static void start() {
     application = Application.start(
@@ -97,7 +147,9 @@ class ForkJoinCallersTest {
         Map.of("supervised.context.enforce-roles", "true"),
         List.of(new TransactionExtension()),
         Account.class,
-        Bank.class);
+        Bank.class,
+        Login.class,
+        Tenants.class);
     accounts = application.supervisor().entities(Account.class);
     caller = application.get(CallerIdentity.class);
     bank = application.get(Bank.class);
@@ -209,6 +261,37 @@ class ForkJoinCallersTest {
     });
 
     assertThat(thrown).isInstanceOf(CallDeniedException.class);
+  }
+
+  @Test
+  void a_task_that_a_local_call_joins_passes_on_neither_its_login_nor_its_values()
+      throws Exception {
+    Account account = accounts.get("logged in");
+    Account other = accounts.get("asked");
+    List<String> contexts = new CopyOnWriteArrayList<>();
+    worker.call(() -> {
+      ForkJoinTask<String> task = ForkJoinTask.adapt(other::context).fork();
+      step = () -> contexts.addAll(List.of(task.join(), other.context()));
+      Tenants.CURRENT.set("acme");
+      inRequest(() -> {
+        application.get(Login.class).logIn("ada");
+        account.takeStep();
+      });
+      return account;
+    });
+
+    assertThat(contexts).containsExactly("anonymous of null", "ada of acme");
+  }
+
+  @Test
+  void a_worker_can_still_run_the_stage_that_it_has_begun_before_a_call() throws Exception {
+    assertThat(worker.call(() -> {
+          CompletableFuture<Integer> price =
+              worker.<Integer>newFuture().completeAsync(() -> 42, worker.pool());
+          bank.transfer("e", "f", () -> {});
+          return caller.callAs("billing", MANAGER, () -> accounts.get("f").cents() + price.join());
+        }))
+        .isEqualTo(43);
   }
 
   @Test

@@ -36,7 +36,6 @@ public final class TaskLocal<T> {
   /** Runs a block on this thread, with the value. */
   public <V extends @Nullable Object, X extends Exception, Y extends Exception> V with(
       T value, Block<V, X, Y> block) throws X, Y {
-    WorkerQueue.returnStagesToPool();
     return Frame.run(new Binding(this, value, INNERMOST.get()), block);
   }
 
@@ -67,6 +66,16 @@ public final class TaskLocal<T> {
       }
     }
     return null;
+  }
+
+  /** The value of the innermost block on this thread, even if that is of a waiting task; null outside of any. */
+  @SuppressWarnings("unchecked") // only with() binds this variable
+  public @Nullable T ofThread() {
+    Binding each = INNERMOST.get();
+    while (each != null && each.variable() != this) {
+      each = each.outer();
+    }
+    return each == null ? null : (T) each.value();
   }
 
   /** Whether the running task has made this many of the innermost bindings. */

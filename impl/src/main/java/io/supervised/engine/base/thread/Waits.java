@@ -92,7 +92,11 @@ public final class Waits {
 
     @Override
     public boolean block() throws InterruptedException {
-      var unused = done.await(nanos, TimeUnit.NANOSECONDS);
+      if (nanos == Long.MAX_VALUE) {
+        done.await(); // a thread dump then shows that the wait has no timeout
+      } else {
+        var unused = done.await(nanos, TimeUnit.NANOSECONDS);
+      }
       return true;
     }
 

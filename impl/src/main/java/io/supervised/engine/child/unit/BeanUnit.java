@@ -1,5 +1,6 @@
 package io.supervised.engine.child.unit;
 
+import io.supervised.engine.base.thread.QueuedStages;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unit.UnitRequest.Kind;
@@ -61,7 +62,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     try {
       return scope.run(() -> {
         try {
-          return body.call();
+          return QueuedStages.excludedFrom(body);
         } catch (Exception thrown) {
           throw new InvocationTargetException(thrown);
         }

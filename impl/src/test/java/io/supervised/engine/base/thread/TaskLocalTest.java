@@ -88,17 +88,4 @@ class TaskLocalTest {
     }));
     assertThat(seen).hasSize(21).containsOnly("ada null");
   }
-
-  @Test
-  void stages_that_were_queued_before_a_block_leave_the_worker_and_run_once() throws Exception {
-    int queued = worker.call(() -> {
-      for (int stage = 0; stage < 1000; stage++) {
-        var unused = CompletableFuture.runAsync(this::look, worker.pool());
-      }
-      return user.with("ada", ForkJoinTask::getQueuedTaskCount);
-    });
-    await().atMost(SOON).until(worker.pool()::isQuiescent);
-    assertThat(queued).isZero();
-    assertThat(seen).hasSize(1000).containsOnly("null null");
-  }
 }
