@@ -257,6 +257,12 @@
           <additionalClasspathElements>
             <additionalClasspathElement>${project.build.testOutputDirectory}</additionalClasspathElement>
           </additionalClasspathElements>
+          <systemPropertyVariables>
+            <previous.commit>${previous.commit}</previous.commit>
+            <previous.jars>${previous.jars}</previous.jars>
+            <previous.maven>${maven.home}/bin/mvn</previous.maven>
+            <previous.repository>${settings.localRepository}</previous.repository>
+          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
@@ -274,10 +280,6 @@
                 <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
                 <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
                 <junit.jupiter.execution.parallel.config.fixed.max-pool-size>2</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-                <previous.commit>${previous.commit}</previous.commit>
-                <previous.jars>${previous.jars}</previous.jars>
-                <previous.maven>${maven.home}/bin/mvn</previous.maven>
-                <previous.repository>${settings.localRepository}</previous.repository>
               </systemPropertyVariables>
             </configuration>
           </execution>

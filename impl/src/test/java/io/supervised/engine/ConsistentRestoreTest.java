@@ -134,6 +134,59 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  void a_new_cluster_does_not_overwrite_the_backup_that_it_waits_for() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      command(bank.open("a").get(0), 0, "backup", backup());
+    }
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      ClusterSupervisor node = bank.start("a");
+      for (int run = 0; run < 2; run++) {
+        assertThat(command(node, 1, "backup", backup(), "--overwrite")).contains("SUPV01490");
+      }
+      command(node, 0, "restore", backup());
+      assertThat(total(node)).isEqualTo(TOTAL);
+
+      IntStream.range(0, ACCOUNTS)
+          .forEach(number -> node.entities(Account.class).delete(id(number)));
+      command(node, 0, "backup", backup(), "--overwrite");
+    }
+  }
+
+  @Test
+  void the_commands_explain_an_interrupted_restore() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      ClusterSupervisor node = bank.open("a").get(0);
+      command(node, 0, "backup", backup());
+      assertThatThrownBy(
+              () -> new SteppedRestore(node, backup(), true).halfway(SteppedRestore::fail))
+          .hasMessageContaining("SUPV01466");
+
+      Path mixture = folder.resolve("mixture");
+      command(node, 1, "backup", mixture);
+      String plain = command(node, 1, "restore", backup());
+      assertThat(command(node, 0, "restore", mixture, "--replace"))
+          .contains("SUPV01492", "SUPV01460");
+      assertThat(plain).contains("SUPV01491");
+    }
+  }
+
+  @Test
+  void a_child_that_has_moved_since_the_backup_is_not_reported_as_terminated() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      ClusterSupervisor node = bank.open("a").get(0);
+      bank.beginStandingOrders(node);
+      command(node, 0, "backup", backup());
+      node.move(node.entities(Account.class).child(id(0)).name(), "a");
+
+      command(node, 0, "restore", backup(), "--replace");
+
+      bank.paying.set(false);
+      assertThat(total(node)).isEqualTo(TOTAL);
+      assertThat(log.with("SUPV04310")).noneMatch(line -> line.contains(id(0)));
+    }
+  }
+
+  @Test
   void a_restore_gives_way_to_a_later_one() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       ClusterSupervisor node = bank.open("a").get(0);
@@ -150,14 +203,16 @@ class ConsistentRestoreTest {
   }
 
   @Test
-  void with_the_previous_release_only_a_plain_restore_is_possible() {
+  void a_node_that_keeps_the_previous_format_level_pauses_too() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       command(bank.open("a").get(0), 0, "backup", backup());
     }
     try (TransferBank bank = new TransferBank("level-5", TestNodes::atLevel5)) {
       ClusterSupervisor node = bank.start("a");
-      assertThat(command(node, 1, "restore", backup(), "--replace")).contains("SUPV01488");
-      assertThat(command(node, 0, "restore", backup())).contains("SUPV01485");
+      assertThat(command(node, 0, "restore", backup())).doesNotContain("SUPV01485");
+      new SteppedRestore(node, backup(), true)
+          .halfway(() ->
+              assertThatThrownBy(() -> account(node, 0).add(1)).hasMessageContaining("SUPV01790"));
       assertThat(total(node)).isEqualTo(TOTAL);
     }
   }

@@ -31,6 +31,10 @@ public final class BackupRoutes {
         "/api/backup/notes",
         Permission.READ,
         request -> Response.of(Map.of("notes", Warning.of(ClusterBackup.notes(node)))));
+    routes.get(
+        "/api/backup/unused",
+        Permission.TOKEN,
+        request -> Response.of(Map.of("unused", restores.isUnused())));
     routes.post(
         "/api/restore",
         request -> result(restores.restore(request.body(), request.isSet("replace"))),

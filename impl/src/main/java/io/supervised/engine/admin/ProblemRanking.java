@@ -19,6 +19,7 @@ final class ProblemRanking {
   /** Children that cannot run, data at risk, failures of single nodes and beans, and last the risks that have no effect yet. */
   private static final List<String> BY_SEVERITY = List.of(
       "no-quorum",
+      "restore-incomplete",
       "store-lost-rows",
       "state-unavailable",
       "store-second-cluster",

@@ -47,7 +47,7 @@ public interface NodeOperator {
 
   /**
    * Stops or resumes the children of this node, as the marker of the last restore demands. Replies with a paused child
-   * whose instance, observers or incoming calls have yet to end here. From format level 6.
+   * whose instance, observers or incoming calls have yet to end here. A node of 0.1.0-M6 refuses the request.
    */
   CompletionStage<Optional<String>> followRestore();
 

@@ -104,7 +104,7 @@ public interface Registrar {
    */
   CompletionStage<Reply> refer(String child, int segment, long moves);
 
-  /** Records the start of a restore during which no child may run. Needs format level 6. */
+  /** Records the start of a restore during which no child may run. A node of 0.1.0-M6 lacks this method. */
   CompletionStage<Reply> pauseForRestore(RestoreMarker marker);
 
   /** Records the end of a restore, or the start of one without a pause. */

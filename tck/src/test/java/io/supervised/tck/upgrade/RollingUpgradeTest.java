@@ -190,6 +190,29 @@ class RollingUpgradeTest {
   }
 
   @Test
+  void a_restore_pauses_the_cluster_once_the_previous_release_has_left() throws IOException {
+    int port = TestPorts.draw();
+    String[] admin = {"-Dsupervised.admin.port=" + port, "-Dsupervised.admin.token=" + TOKEN};
+    String file = logs.resolve("backup").toString();
+    BuildProcess old =
+        kept(BuildProcess.ofThePreviousBuild("old", site, BuildProcess.PREVIOUS_LEVEL, admin));
+    BuildProcess upgraded =
+        kept(BuildProcess.ofThisBuild("new", site, BuildProcess.PREVIOUS_LEVEL, admin));
+    command(port, "backup", file);
+    assertThat(command(port + 1, "restore", file)).contains("SUPV01485");
+    start(CHILDREN, old);
+    addsUpTo(1, old);
+    assertThat(command(port, "backup", file, "--overwrite")).contains("\"warnings\":[]");
+    assertThat(command(port + 1, "restore", file, "--replace")).contains("SUPV01488");
+    addsUpTo(2, upgraded);
+
+    old.close();
+    areSpreadOver(Set.of("new"), upgraded);
+    assertThat(command(port + 1, "restore", file, "--replace")).contains("\"skipped\":0");
+    addsUpTo(2, upgraded);
+  }
+
+  @Test
   void an_upgrade_can_be_taken_back() throws IOException {
     BuildProcess present = reversible("new");
     start(CHILDREN, present);

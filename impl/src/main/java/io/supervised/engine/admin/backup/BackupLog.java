@@ -72,7 +72,7 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 1460,
       value =
-          "A restore is running or was interrupted, so children may be missing. If it was interrupted, run 'restore' again with the same file and options")
+          "A restore is running or was interrupted, so children are paused or missing. If it was interrupted, run 'restore' again with the same file and options")
   String incompleteRestore();
 
   @Message(
@@ -176,7 +176,7 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 1485,
       value =
-          "Node '%s' is below format level 6, so the children were not paused for the restore. If they were called or had work of their own meanwhile, upgrade all nodes and repeat it with --replace")
+          "Node '%s' runs 0.1.0-M6 or has not answered, so the children were not paused for the restore. If they were called or had work of their own meanwhile, upgrade all nodes and repeat it with --replace")
   String notPaused(String node);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -192,7 +192,7 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 1488,
       value =
-          "Nothing was restored: --replace must pause all children, but node '%s' is below format level 6. Upgrade or stop it, remove supervised.cluster.format-level if it is set, or restore into an empty cluster")
+          "Nothing was restored: --replace must pause all children, but node '%s' runs 0.1.0-M6 or has not answered. Upgrade or stop it, or restore into an empty cluster")
   NotExecutedException cannotPause(String node);
 
   @Message(
@@ -200,6 +200,23 @@ public interface BackupLog extends BasicLogger {
       value =
           "A restore ran during the backup, so children may be missing or of different moments. Take a new backup")
   String restoredMeanwhile();
+
+  @Message(
+      id = 1490,
+      value =
+          "No backup was taken, because the cluster is new and empty, whereas '%s' has %d children. Restore that file first, or rename it if you do not need it")
+  String awaitsRestore(Path file, long children);
+
+  @Message(
+      id = 1491,
+      value =
+          "Nothing was restored, because the restore of %s is incomplete, and used --replace or another file. Repeat that command, or use --replace")
+  NotExecutedException otherRestoreIncomplete(Instant time);
+
+  @Message(
+      id = 1492,
+      value = "Check the restored children, because the backup was taken with this warning: %s")
+  String takenWithWarning(String warning);
 
   @Message(
       id = 1499,

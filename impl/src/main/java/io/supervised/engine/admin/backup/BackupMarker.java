@@ -3,6 +3,7 @@ package io.supervised.engine.admin.backup;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
@@ -19,13 +20,18 @@ public final class BackupMarker {
   /** How often a node reads the marker. */
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  public static final String KEY = RegistryKey.stateOf("\u0005backup");
+  private static final String NAME = "\u0005backup";
+  public static final String KEY = RegistryKey.stateOf(NAME);
 
   private BackupMarker() {}
 
   /** Writes the marker in the background. */
   public static void record(ChildRegistry registry, Instant taken) {
     registry.put(KEY, entry(taken));
+  }
+
+  static boolean isIn(ChildRegistry registry) {
+    return registry.readState(NAME, Consistency.ACKNOWLEDGED).isPresent();
   }
 
   static ChildEntry entry(Instant taken) {

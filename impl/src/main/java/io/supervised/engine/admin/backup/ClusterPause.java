@@ -17,16 +17,30 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Writes the markers of one restore, and has the {@link RestorePause} of each member follow them. Methods block. */
-record ClusterPause(BackupContext node, UUID restore, Instant time) {
+/**
+ * Writes the markers of one restore, and has the {@link RestorePause} of each member follow them. Methods block.
+ *
+ * @param outdated a member that cannot pause, so that none does
+ */
+record ClusterPause(BackupContext node, UUID restore, Instant time, Optional<String> outdated) {
 
   /** A wait of this many rounds is logged. */
   private static final int SLOW_ROUNDS = 10;
 
+  /** A member that cannot pause. The format level does not tell, because a node may be configured to keep an old one. */
+  static Optional<String> outdatedMember(BackupContext node) {
+    if (RestorePause.isCertain(node.requireQuorum())) {
+      return Optional.empty();
+    }
+    return node.askMembers(node::followRestore).entrySet().stream()
+        .filter(reply -> reply.getValue().isEmpty())
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
   /** Returns once nothing that the children have begun can have a further effect, or notes why they keep running. */
   void begin(Consumer<String> notes) {
     RestoreMarker marker = new RestoreMarker(restore, time, false);
-    Optional<String> outdated = RestorePause.outdatedMember(node.requireQuorum());
     if (outdated.isPresent()) {
       notes.accept(BackupLog.LOG.notPaused(outdated.get()));
       write(holder -> holder.markRestore(marker));
@@ -38,7 +52,7 @@ record ClusterPause(BackupContext node, UUID restore, Instant time) {
 
   /** A member that misses the request resumes after its next poll. */
   void end() {
-    if (RestorePause.outdatedMember(node.requireQuorum()).isEmpty()) {
+    if (outdated.isEmpty()) {
       awaitMembers(); // one that has rejoined meanwhile may still have had calls in flight
     }
     write(holder -> holder.markRestore(new RestoreMarker(restore, time, true)));

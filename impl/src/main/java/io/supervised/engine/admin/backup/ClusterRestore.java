@@ -11,12 +11,12 @@ import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.RestoreOrder;
-import io.supervised.engine.segment.hosting.RestorePause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -86,22 +86,36 @@ public final class ClusterRestore {
       }
     });
     if (replace) {
-      RestorePause.outdatedMember(node.requireQuorum()).ifPresent(member -> {
-        throw BackupLog.LOG.cannotPause(member);
-      });
       return new RestoreRun(node, backup, RestoreRun.Mode.REPLACE);
     }
     RestoreMarker last = RestoreMarker.in(node.registry()).orElse(null);
     if (last == null) {
-      requireEmpty();
+      anyOccupied().ifPresent(child -> {
+        throw BackupLog.LOG.notEmpty(child);
+      });
       return new RestoreRun(node, backup, RestoreRun.Mode.FRESH);
-    } else if (last.complete() || !last.id().equals(header.id())) {
+    } else if (last.complete()) {
       throw BackupLog.LOG.alreadyRestored(last.time());
+    } else if (!last.id().equals(header.id())) {
+      throw BackupLog.LOG.otherRestoreIncomplete(last.time());
     }
     return new RestoreRun(node, backup, RestoreRun.Mode.RESUME);
   }
 
-  private void requireEmpty() {
+  /** Whether the cluster is empty and was never backed up or restored, as after the loss of its store. */
+  public boolean isUnused() {
+    node.requireQuorum();
+    return !BackupMarker.isIn(node.registry())
+        && RestoreMarker.in(node.registry()).isEmpty()
+        && anyOccupied().isEmpty();
+  }
+
+  /** Whether an {@linkplain #isUnused unused} cluster cannot have this child. */
+  public static boolean showsUse(SavedChild child) {
+    return !child.name().startsWith(LockTable.PREFIX) && RestoreOrder.isOccupied(child.readEntry());
+  }
+
+  private Optional<String> anyOccupied() {
     Map<Integer, TombstoneHorizon> horizons = new HashMap<>();
     for (int home = 0; home < node.segments(); home++) {
       for (String name : node.namesIn(home)) {
@@ -109,10 +123,11 @@ public final class ClusterRestore {
         TombstoneHorizon horizon = horizons.computeIfAbsent(segment, node.lookup()::horizon);
         if (!name.startsWith(LockTable.PREFIX)
             && isOccupied(node.lookup().key(segment, name), horizon)) {
-          throw BackupLog.LOG.notEmpty(name);
+          return Optional.of(name);
         }
       }
     }
+    return Optional.empty();
   }
 
   /** An entry that cannot be read, or whose child has just moved on, counts as occupied. */

@@ -72,7 +72,11 @@ final class RestoreRun {
   RestoreResult apply(SpooledBackup backup) {
     BackupHeader header = summary.header();
     Instant time = Collections.max(List.of(Instant.now(), header.taken()));
-    ClusterPause pause = new ClusterPause(node, id, time);
+    Optional<String> outdated = ClusterPause.outdatedMember(node);
+    if (mode == Mode.REPLACE && outdated.isPresent()) {
+      throw BackupLog.LOG.cannotPause(outdated.get());
+    }
+    ClusterPause pause = new ClusterPause(node, id, time, outdated);
     try {
       if (segments.rehashes()) {
         backup.read(segments::learn);
@@ -92,6 +96,7 @@ final class RestoreRun {
     }
     long restored = summary.children() - skipped;
     BackupLog.LOG.restored(restored, header.cluster(), header.taken(), skipped);
+    summary.trailer().warnings().stream().map(BackupLog.LOG::takenWithWarning).forEach(notes::add);
     node.transactionalBeans().map(BackupLog.LOG::rowsNotRestored).ifPresent(notes::add);
     notes.forEach(BackupLog.LOG::warn);
     return new RestoreResult(restored, skipped, warnings, notes);

@@ -3,6 +3,7 @@ package io.supervised.engine.admin.cli;
 import io.supervised.engine.admin.backup.BackupLog;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
+import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.admin.http.Warning;
 import io.supervised.engine.child.ledger.RecordPages.PageGap;
 import java.io.FileInputStream;
@@ -112,6 +113,9 @@ final class BackupCommands {
       Path partial = Files.createTempFile(checkedDirectory(), "supervised-", ".partial");
       partial.toFile().deleteOnExit(); // for Ctrl-C
       try {
+        if (Files.exists(file)) {
+          refuseIfAwaitingRestore();
+        }
         download(partial);
         BackupSummary summary = verify(partial);
         List<String> warnings = summary.warnings(PageGap::impairsBackup);
@@ -130,6 +134,24 @@ final class BackupCommands {
         return flawless ? ExitCodes.OK : ExitCodes.FAILED;
       } finally {
         Files.deleteIfExists(partial);
+      }
+    }
+
+    /** A scheduled job may run between the start of a new cluster and its restore. */
+    private void refuseIfAwaitingRestore() throws IOException {
+      Optional<String> answer = client().withJson().find(Target.of("api", "backup", "unused"));
+      if (answer.isEmpty() || !Boolean.parseBoolean(new JsonAnswer(answer.get()).text("/unused"))) {
+        return;
+      }
+      AtomicLong children = new AtomicLong();
+      try (InputStream in = open(file)) {
+        BackupReader.read(in, child -> children.addAndGet(ClusterRestore.showsUse(child) ? 1 : 0));
+      } catch (IllegalArgumentException damaged) {
+        // The children before the damage still count.
+      }
+      if (children.get() > 0) {
+        throw new CommandFailure(
+            ExitCodes.FAILED, BackupLog.LOG.awaitsRestore(file, children.get()));
       }
     }
 

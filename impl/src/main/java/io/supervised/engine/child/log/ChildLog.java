@@ -305,8 +305,9 @@ public interface ChildLog extends BasicLogger {
   @Message(
       id = 1608,
       value =
-          "The database has committed the state and the rows of child '%s', but the transaction manager has"
-              + " reported a failure, so the outcome at other resources is unknown. Repeat the call only if it is idempotent")
+          "The database has committed a transaction with the state of child '%s', but the transaction manager has"
+              + " reported a failure, so the outcome at other resources is unknown. This call can begin no further one."
+              + " Repeat the call only if it is idempotent")
   OutcomeUnknownException committedDespiteFailure(String child);
 
   @Message(

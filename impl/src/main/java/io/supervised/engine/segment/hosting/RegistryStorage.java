@@ -27,6 +27,7 @@ import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.InFlightWrites;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentMatches;
@@ -476,9 +477,17 @@ final class RegistryStorage implements SegmentStorage {
   public Runnable prepareDeletion(String child, StoredSpec spec, Version version) {
     assert threads.isCurrent();
     ChildEntry entry = segment.supervisor().known(child);
-    return entry != null && entry.desired() instanceof DesiredState.Ended
+    return entry != null
+            && entry.desired() instanceof DesiredState.Ended ended
+            && !isRelocation(child, ended)
         ? states.deletionOfTerminated(child, spec, version)
         : () -> states.deleteMoved(child, spec, version);
+  }
+
+  /** A restore terminates a child only to load it into another segment, so nothing of it is lost. */
+  private boolean isRelocation(String child, DesiredState.Ended ended) {
+    SegmentEnvironment node = segment.supervisor().context().node();
+    return node.isPaused(child) && node.isLatestRestore(ended.operation());
   }
 
   @Override

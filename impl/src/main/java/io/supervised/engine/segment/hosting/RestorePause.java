@@ -3,7 +3,6 @@ package io.supervised.engine.segment.hosting;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.FormatLevels;
-import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
@@ -58,12 +57,9 @@ public final class RestorePause {
     this.segments = segments;
   }
 
-  /** The name of a member that cannot pause, because it runs the previous release or keeps its level. */
-  public static Optional<String> outdatedMember(State state) {
-    return state.members().stream()
-        .filter(member -> FormatLevels.of(member) < LEVEL)
-        .map(Member::name)
-        .findFirst();
+  /** Whether the format level shows that all members can pause. */
+  public static boolean isCertain(State state) {
+    return FormatLevels.allHave(state.members(), LEVEL);
   }
 
   /** Selects the children that keep running. To be called before the join. */
@@ -97,7 +93,7 @@ public final class RestorePause {
   /** Whether no other restore has begun since this one, as far as the members can tell. */
   boolean isLatest(UUID restore) {
     return marker().filter(marker -> marker.id().equals(restore)).isPresent()
-        || (!paused && outdatedMember(state.get()).isPresent());
+        || (!paused && !isCertain(state.get()));
   }
 
   /** Reads the marker in the background, in case the node of a restore fails before it has notified this one. */
