@@ -25,6 +25,9 @@ public final class TransactionRunner {
   private final TableDefinition table;
   private final TimeLimit time = new TimeLimit();
 
+  /** Whether the pool's isolation level was suitable at the last check, which can take a round trip. */
+  private volatile boolean levelSuits;
+
   /**
    * Creates an instance without connecting.
    *
@@ -76,7 +79,8 @@ public final class TransactionRunner {
    * transactions that write meanwhile.
    */
   public <V> V scanning(Duration timeout, Work<V> work) throws Exception {
-    return withoutSetup(timeout, connection -> {
+    return onConnection(timeout, true, connection -> {
+      connection.setAutoCommit(false);
       if (Dialect.of(connection) == Dialect.POSTGRESQL) {
         rollBack(connection);
         try (Statement statement = connection.createStatement()) {
@@ -89,6 +93,10 @@ public final class TransactionRunner {
 
   /** As {@link #withoutSetup}, for work that chooses the auto-commit mode. Leaves no transaction open, since some pools commit on close. */
   public <V> V inAnyMode(Duration timeout, Work<V> work) throws Exception {
+    return onConnection(timeout, !levelSuits, work);
+  }
+
+  private <V> V onConnection(Duration timeout, boolean checkLevel, Work<V> work) throws Exception {
     Cancellation cancellation = new Cancellation();
     Callable<V> task = () -> {
       try (Connection connection = dataSource.get().getConnection()) {
@@ -97,7 +105,9 @@ public final class TransactionRunner {
         OptionalInt replacedLevel = OptionalInt.empty();
         try {
           Connection tracked = cancellation.track(connection);
-          replacedLevel = replaceUnsuitableLevel(tracked);
+          if (checkLevel) {
+            replacedLevel = replaceUnsuitableLevel(tracked);
+          }
           return work.on(tracked);
         } finally {
           resetConnection(connection, autoCommit, replacedLevel);
@@ -126,7 +136,7 @@ public final class TransactionRunner {
    * Sets READ COMMITTED if reads at the pool's level would see uncommitted rows or block writes, and returns the level
    * that it has replaced. PostgreSQL has no such level.
    */
-  private static OptionalInt replaceUnsuitableLevel(Connection connection) throws SQLException {
+  private OptionalInt replaceUnsuitableLevel(Connection connection) throws SQLException {
     Dialect dialect = Dialect.of(connection);
     if (dialect == Dialect.POSTGRESQL) {
       return OptionalInt.empty();
@@ -138,6 +148,7 @@ public final class TransactionRunner {
         dialect == Dialect.SQLSERVER || dialect == Dialect.STANDARD;
       default -> false;
     };
+    levelSuits = !unsuitable;
     if (!unsuitable) {
       return OptionalInt.empty();
     }
