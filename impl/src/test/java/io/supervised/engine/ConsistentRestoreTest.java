@@ -121,16 +121,36 @@ class ConsistentRestoreTest {
       account(node, 0).announce(id(1), 7);
       await().atMost(SOON).until(bank.observations::hasQueuedThreads);
 
-      CompletableFuture<Void> restore = CompletableFuture.runAsync(
-          () -> new SteppedRestore(node, backup(), true).run(command -> {}), background);
-      await()
-          .atMost(SOON)
-          .until(() -> restore.isDone() || !log.with("SUPV01486").isEmpty());
-      bank.observations.release();
-      restore.join();
+      restoreAndThenAllowCredit(bank, node);
 
       assertThat(total(node)).isEqualTo(TOTAL);
     }
+  }
+
+  @Test
+  void an_abandoned_call_cannot_credit_a_restored_account() {
+    try (TransferBank bank = bank(Mode.MEMORY)) {
+      ClusterSupervisor node = bank.open("a").get(0);
+      command(node, 0, "backup", backup());
+      account(node, 0).payStubbornly(id(1), 7);
+      await().atMost(SOON).until(bank.observations::hasQueuedThreads);
+      node.restartChild(node.entities(Account.class).child(id(0)).name());
+      await().atMost(SOON).until(() -> !log.with("SUPV00153").isEmpty());
+
+      restoreAndThenAllowCredit(bank, node);
+
+      await().atMost(SOON).until(() -> bank.payments.get() == 1);
+      assertThat(total(node)).isEqualTo(TOTAL);
+    }
+  }
+
+  /** Releases the credit once the restore has ended, or is waiting for it. */
+  private void restoreAndThenAllowCredit(TransferBank bank, ClusterSupervisor node) {
+    CompletableFuture<Void> restore = CompletableFuture.runAsync(
+        () -> new SteppedRestore(node, backup(), true).run(command -> {}), background);
+    await().atMost(SOON).until(() -> restore.isDone() || !log.with("SUPV01486").isEmpty());
+    bank.observations.release();
+    restore.join();
   }
 
   @Test

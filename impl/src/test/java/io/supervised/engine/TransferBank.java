@@ -146,6 +146,20 @@ final class TransferBank implements AutoCloseable {
       ((LiveChild) self).fireDurably(new Debited(to, cents), Set.of("debited"));
     }
 
+    /** Makes a transfer in a task that ignores interrupts. */
+    void payStubbornly(String to, long cents) {
+      var unused = self.schedule(Duration.ZERO, () -> {
+        add(-cents);
+        bank.observations.acquireUninterruptibly();
+        var unusedFlag = Thread.interrupted();
+        try {
+          accounts.get(to).add(cents);
+        } finally {
+          bank.payments.incrementAndGet();
+        }
+      });
+    }
+
     void order(String to, boolean inUnits) {
       self.remindEvery(
           "order", Duration.ofMillis(300), inUnits ? new UnitDue(to) : new MessageDue(to));
@@ -181,7 +195,7 @@ final class TransferBank implements AutoCloseable {
 
   final AtomicInteger payments = new AtomicInteger();
 
-  /** The observer takes a permit before each credit. */
+  /** The observer and the stubborn task take a permit before each credit. */
   final Semaphore observations = new Semaphore(0);
 
   private final TestNodes nodes;

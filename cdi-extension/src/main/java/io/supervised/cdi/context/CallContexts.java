@@ -196,6 +196,7 @@ public final class CallContexts {
       ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
       return new ContextPropagation.Scope() {
         @Override
+        @SuppressWarnings("NullAway") // javac 17 hides a @Nullable bound in another module
         public @Nullable Object run(Invocation call)
             throws IllegalAccessException, InvocationTargetException {
           return current.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(

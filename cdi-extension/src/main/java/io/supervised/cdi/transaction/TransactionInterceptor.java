@@ -34,7 +34,7 @@ public class TransactionInterceptor {
     call.begin(registry.track(), false);
     Object result;
     try {
-      result = QueuedStages.<@Nullable Object>excludedFrom(invocation::proceed);
+      result = QueuedStages.excludedFrom(invocation::proceed);
     } catch (Exception | Error thrown) {
       if (call.isAtomic()) {
         registry.setRollbackOnly();

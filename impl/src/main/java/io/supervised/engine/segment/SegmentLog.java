@@ -106,7 +106,10 @@ public interface SegmentLog extends BasicLogger {
           "Child '%s' cannot be terminated or moved, because a restore is running or was interrupted. Try again when it is complete")
   NotExecutedException restoring(String child);
 
-  @Message(id = 366, value = "Another restore has begun since this one. Let that end first")
+  @Message(
+      id = 366,
+      value =
+          "Another restore has begun since this one, and would be overwritten by a repetition. Let that end first")
   IllegalStateException restoreSuperseded();
 
   @LogMessage(level = Logger.Level.INFO)

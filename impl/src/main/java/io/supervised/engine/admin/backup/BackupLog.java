@@ -220,10 +220,9 @@ public interface BackupLog extends BasicLogger {
 
   @Message(
       id = 1499,
-      value =
-          "Nothing was restored, because the backup lacks pages, and the node has not confirmed that it can"
-              + " recover them (%s). Restore through a node of this version")
-  String nodeCannotRecover(String answer);
+      value = "Nothing was restored, because the backup lacks pages, and the node is too old to"
+          + " recover them. Restore through a node of this version")
+  String nodeCannotRecover();
 
   @Message(
       id = 7200,

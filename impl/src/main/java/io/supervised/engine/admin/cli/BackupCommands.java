@@ -282,15 +282,9 @@ final class BackupCommands {
     /** A node of the previous release, which lacks the route for notes, would load the records without their pages. */
     private void requireRecovery(List<BackupSummary.Gap> gaps) {
       client().get(Target.of("api", "token")); // a wrong token is reported as such
-      try {
-        client().get(Target.of("api", "backup", "notes"));
-      } catch (CommandFailure failed) {
+      if (client().find(Target.of("api", "backup", "notes")).isEmpty()) {
         gaps.forEach(gap -> root().err.println(gap.message()));
-        throw failed.exitCode() == ExitCodes.FAILED
-            ? new CommandFailure(
-                ExitCodes.FAILED,
-                BackupLog.LOG.nodeCannotRecover(String.valueOf(failed.getMessage())))
-            : failed;
+        throw new CommandFailure(ExitCodes.FAILED, BackupLog.LOG.nodeCannotRecover());
       }
     }
 

@@ -96,10 +96,13 @@ public record LocalOperator(
     return pause
         .refresh()
         .thenApplyAsync(
-            running -> running.or(
-                () -> Stream.concat(host.deliveries().observerTurns().observed(), receivers.get())
-                    .filter(pause::covers)
-                    .findAny()),
+            running -> running.or(() -> Stream.of(
+                    host.abandonedCalls().children(),
+                    host.deliveries().observerTurns().observed(),
+                    receivers.get())
+                .flatMap(names -> names)
+                .filter(pause::covers)
+                .findAny()),
             executor);
   }
 

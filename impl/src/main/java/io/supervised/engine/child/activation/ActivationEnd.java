@@ -341,6 +341,7 @@ final class ActivationEnd {
     if (phase == Phase.ENDED) {
       return;
     }
+    calls.abandonRunning();
     Thread stuck = stuckThread();
     if (stuck != null) {
       ChildLog.LOG.abandoned(

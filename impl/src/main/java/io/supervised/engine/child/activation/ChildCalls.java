@@ -443,6 +443,11 @@ public final class ChildCalls implements Callee {
     running.interrupt();
   }
 
+  /** Leaves the calls that still run to the host, because the activation ends without them. */
+  void abandonRunning() {
+    host.abandonedCalls().add(child.plan().name(), running);
+  }
+
   /** The thread of any running call, or null. */
   @Nullable
   Thread thread() {

@@ -14,6 +14,7 @@ import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.mailbox.AbandonedCalls;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.StuckCallLimits;
@@ -65,6 +66,7 @@ public final class ChildHost {
   private final ScheduledJobs jobs;
   private final Instant startedAt;
   private final CallChains chains = new CallChains();
+  private final AbandonedCalls abandonedCalls = new AbandonedCalls();
   private final FailureLog failures = new FailureLog(System::nanoTime);
 
   private final Map<Class<?>, Optional<Method>> loops = new ConcurrentHashMap<>();
@@ -311,6 +313,10 @@ public final class ChildHost {
     return children.values().stream()
         .filter(child -> child.isInstance(instance))
         .findFirst();
+  }
+
+  public AbandonedCalls abandonedCalls() {
+    return abandonedCalls;
   }
 
   /** Logs stuck calls, and replaces children whose calls exceed the abandon limit. To be called periodically. */

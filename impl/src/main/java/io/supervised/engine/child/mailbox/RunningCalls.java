@@ -147,6 +147,12 @@ public final class RunningCalls {
         || concurrentCalls().stream().anyMatch(other -> other.nanos() >= nanos);
   }
 
+  /** Whether a call occupies a thread, rather than waiting for its stage. */
+  public boolean hasThread() {
+    return exclusiveCall != null
+        || concurrentCalls().stream().anyMatch(call -> call.delivery != null);
+  }
+
   public boolean hasRunning() {
     return exclusiveCall != null || !concurrentCalls().isEmpty();
   }

@@ -62,7 +62,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     try {
       return scope.run(() -> {
         try {
-          return QueuedStages.excludedFrom(body);
+          return QueuedStages.<@Nullable Object>excludedFrom(body);
         } catch (Exception thrown) {
           throw new InvocationTargetException(thrown);
         }
