@@ -26,7 +26,7 @@ public final class CallTransactions {
   /** The write of the open transaction to the state row, until its outcome is read. */
   private TransactionalWriter.@Nullable RowWrite prepared;
 
-  /** The outcome of the last such write, for as long as it can affect what the caller is told. */
+  /** The outcome of the last such write, for as long as it can affect what the caller gets. */
   private @Nullable RowVerdict verdict;
 
   CallTransactions(CommitContext child, CallCommit call, boolean atomic) {

@@ -45,8 +45,8 @@ class QueuedStagesTest {
     FutureTask<Void> task =
         new FutureTask<>(() -> QueuedStages.excludedFrom(queue(1001, pool)::join));
     pool.execute(task);
-    pool.shutdown();
     task.get(1, MINUTES);
+    pool.shutdown();
     assertThat(ran).hasSize(1001).doesNotHaveDuplicates();
   }
 }

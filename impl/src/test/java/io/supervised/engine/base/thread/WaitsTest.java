@@ -37,8 +37,8 @@ class WaitsTest {
         () -> Waits.join(CompletableFuture.supplyAsync(Thread::currentThread, pool))
             == Thread.currentThread());
     pool.execute(onSameThread);
-    pool.shutdown();
     assertThat(onSameThread.get(1, MINUTES)).isFalse();
+    pool.shutdown();
   }
 
   @Test
@@ -48,8 +48,8 @@ class WaitsTest {
     FutureTask<Throwable> wait = new FutureTask<>(
         () -> catchThrowable(() -> Waits.get(new CompletableFuture<>(), 1, MILLISECONDS)));
     pool.execute(wait);
-    pool.shutdown();
     assertThat(wait.get(1, MINUTES)).isInstanceOf(TimeoutException.class);
+    pool.shutdown();
   }
 
   @Test
