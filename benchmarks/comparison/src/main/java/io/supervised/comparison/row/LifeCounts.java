@@ -1,15 +1,11 @@
 package io.supervised.comparison.row;
 
-import static java.util.Objects.requireNonNull;
-
 import io.supervised.comparison.Cluster;
 import io.supervised.comparison.Product;
 import io.supervised.comparison.Workload;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Counts the work of all three nodes for one life and for one start with its first change, with one caller that waits for every step. */
 public final class LifeCounts implements Row {
@@ -18,8 +14,6 @@ public final class LifeCounts implements Row {
 
   /** The ids of lives count from zero. */
   private static final int FIRST_STARTED = 10 * REPETITIONS;
-
-  private static final List<String> COUNTS = List.of("waits", "writes", "allocated");
 
   @Override
   public String name() {
@@ -47,15 +41,8 @@ public final class LifeCounts implements Row {
 
   private static void count(Cluster cluster, String order, String subject, Figures figures)
       throws IOException {
-    Map<String, Long> before = new HashMap<>();
-    for (String count : COUNTS) {
-      before.put(count, cluster.sum(count));
-    }
+    Counts counts = new Counts(cluster);
     cluster.first().ask(order);
-    for (String count : COUNTS) {
-      figures.add(
-          subject + ", " + count,
-          (cluster.sum(count) - requireNonNull(before.get(count))) / (double) REPETITIONS);
-    }
+    counts.report(subject, REPETITIONS, figures);
   }
 }

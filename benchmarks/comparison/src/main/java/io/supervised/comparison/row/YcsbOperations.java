@@ -41,9 +41,11 @@ public record YcsbOperations(
       cluster.first().ask("load-ycsb " + updates);
       cluster.first().ask("balance");
       double early = Double.parseDouble(cluster.first().ask("ycsb " + SPLIT));
+      Counts counts = new Counts(cluster);
       double late = Double.parseDouble(cluster.first().ask("ycsb " + (END - SPLIT)));
       figures.add(name + ", first " + SPLIT + " s, operations/s", early);
       figures.add(name + ", " + SPLIT + " to " + END + " s, operations/s", late);
+      counts.report(name + ", an operation", late * (END - SPLIT), figures);
     }
   }
 }
