@@ -20,6 +20,9 @@ import java.lang.annotation.Target;
  * <p>The declaration is not checked. A change that the method makes anyway is saved with the next snapshot, and lost by a crash or rollback
  * before that. With {@link Durability#EACH_CALL} the reply still waits until the last snapshot is replicated. An annotation on a method of an
  * interface also applies to the class.
+ *
+ * <p>With that durability, a blocking call may run before the waiting writes of other blocked threads. It still sees
+ * all acknowledged changes, and those of its own thread's earlier calls.
  */
 @Documented
 @Retention(RUNTIME)

@@ -32,9 +32,11 @@ public final class Comparison {
   private static final String DATABASE = System.getProperty("database", "");
   private static final List<Row> ROWS = List.of(
       YcsbOperations.inMemory("ycsb-a", 0.5),
+      YcsbOperations.inMemory("ycsb-a", 0.5).pipelined(),
       YcsbOperations.inMemory("ycsb-b", 0.05),
       YcsbOperations.inMemory("ycsb-c", 0),
       YcsbOperations.inProduction("production-ycsb-a", 0.5, 3, DATABASE),
+      YcsbOperations.inProduction("production-ycsb-a", 0.5, 3, DATABASE).pipelined(),
       YcsbOperations.inProduction("one-node-ycsb-a", 0.5, 1, DATABASE),
       new Calls(),
       new WorkloadCalls(

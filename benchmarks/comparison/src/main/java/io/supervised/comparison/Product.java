@@ -34,7 +34,7 @@ public enum Product {
   private static Contender supervised(Workload.Work work) {
     if (work.isWorkflow()) {
       return new SupervisedWorkflows();
-    } else if (work == Workload.Work.YCSB) {
+    } else if (work.isYcsb()) {
       return new SupervisedRecords();
     } else if (work.isLife()) {
       return new SupervisedLives();

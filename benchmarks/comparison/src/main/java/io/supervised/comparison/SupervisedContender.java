@@ -154,7 +154,7 @@ final class SupervisedContender implements Contender {
     System.setProperty("supervised.transport.port", "19300");
     // These loads begin on cold code, and one late call would fail the run.
     if (WORKLOAD.work().isTicket()
-        || WORKLOAD.work() == Workload.Work.YCSB
+        || WORKLOAD.work().isYcsb()
         || WORKLOAD.work().isLife()
         || WORKLOAD.work().isWorkflow()
         || WORKLOAD.work() == Workload.Work.TRANSFER) {

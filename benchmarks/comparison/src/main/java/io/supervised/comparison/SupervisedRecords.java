@@ -1,5 +1,6 @@
 package io.supervised.comparison;
 
+import io.supervised.Pipelined;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
@@ -15,10 +16,11 @@ import java.util.concurrent.CompletionStage;
 
 /** An entity for each record of YCSB, which is called through its stub. */
 final class SupervisedRecords implements Contender, Records {
+  private final Class<? extends User> type = Workload.ofThisNode().work() == Workload.Work.PIPELINED_YCSB ? PipelinedUser.class : User.class;
   private final SeContainer container =
-      SupervisedContender.container(User.class, SupervisedContender.Database.class);
+      SupervisedContender.container(type, SupervisedContender.Database.class);
   private final Supervisor supervisor = container.select(Supervisor.class).get();
-  private final Entities<User> users = supervisor.entities(User.class);
+  private final Entities<? extends User> users = supervisor.entities(type);
 
   @SupervisedEntity
   public static class User {
@@ -34,6 +36,10 @@ final class SupervisedRecords implements Contender, Records {
       fields.putAll(changes);
     }
   }
+
+  @Pipelined
+  @SupervisedEntity
+  public static class PipelinedUser extends User {}
 
   @Override
   public void join(int node, int size) throws Exception {

@@ -40,6 +40,8 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
     BLOCKING,
     /** A record of ten fields that is read or updated. */
     YCSB,
+    /** The same with {@code @Pipelined}. */
+    PIPELINED_YCSB,
     /** An amount that moves from one counter to another, completely or not at all. */
     TRANSFER,
     /** Calls, transfers and creations, with a small heap and the default deadline. */
@@ -54,6 +56,10 @@ public record Workload(Work work, boolean durable, String database, Setup setup)
     MIXED_TICKET,
     /** An indexed ticket that is passivated after a second. */
     IDLE_TICKET;
+
+    boolean isYcsb() {
+      return this == YCSB || this == PIPELINED_YCSB;
+    }
 
     boolean isLife() {
       return this == LIFE || this == PURGED_LIFE;

@@ -1,6 +1,5 @@
 package io.supervised.engine.call;
 
-import io.supervised.Concurrent;
 import io.supervised.Receive;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
@@ -40,18 +39,22 @@ record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Lon
    * A method of a bean.
    *
    * @param concurrent whether it may run concurrently with other calls
-   * @param beginsUnit whether it has {@code @UnitOfWork}, so that its reply outlasts its turn
    * @param gaps how it falls short of each contract that another release has sent
    */
   record Target(
-      Method method, boolean concurrent, boolean beginsUnit, Map<String, Map<Gap, String>> gaps) {}
+      Method method, boolean concurrent, CallMode mode, Map<String, Map<Gap, String>> gaps) {
+
+    /** Whether it has {@code @UnitOfWork}, so that its reply outlasts its turn. */
+    boolean beginsUnit() {
+      return mode.unit();
+    }
+  }
 
   static BeanMethods of(Class<?> bean) {
     Map<Long, Target> methods = new HashMap<>();
     MethodTable.of(bean).all().forEach((key, method) -> {
-      boolean beginsUnit = CallMode.of(bean, method).unit();
-      boolean concurrent = isConcurrent(bean, method);
-      methods.put(key, new Target(method, concurrent, beginsUnit, new ConcurrentHashMap<>()));
+      CallMode mode = CallMode.of(bean, method);
+      methods.put(key, new Target(method, mode.concurrent(), mode, new ConcurrentHashMap<>()));
     });
     return new BeanMethods(
         bean,
@@ -59,10 +62,6 @@ record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Lon
         Declarations.typesOf(bean).stream()
             .map(MethodTable::key)
             .collect(Collectors.toUnmodifiableSet()));
-  }
-
-  private static boolean isConcurrent(Class<?> bean, Method method) {
-    return Declarations.of(bean, method).onMethodOrType(Concurrent.class).isPresent();
   }
 
   /** Null if the bean lacks the method or is not of the type through which it is called. */

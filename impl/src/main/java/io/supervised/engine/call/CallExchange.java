@@ -256,7 +256,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             request.chain(),
             CallHeaders.decode(request.context()),
             CallHeaders.contractIn(request.context()),
-            null),
+            null, request.blocking()),
         reply);
   }
 

@@ -38,6 +38,7 @@ final class CallOutbox {
   private final NavigableMap<Long, PendingCall> sent = new TreeMap<>();
   private @Nullable NodeId host; // of the stream, if there is one
   private long stream;
+  private long lastDetached; // the callers of all calls with greater numbers are waiting
   private boolean broken;
   private boolean probing; // one call at a time, until the host runs or keeps one
   private boolean backingOff;
@@ -80,6 +81,7 @@ final class CallOutbox {
       throw CallLog.LOG.tooManyInFlight(child, shared.capacity);
     }
     long number = shared.streams.nextNumber();
+    lastDetached = call.asynchronous ? number : lastDetached;
     if (waiting.isEmpty() && prepareSend()) {
       transmit(number, call);
     } else {
@@ -131,7 +133,8 @@ final class CallOutbox {
     CallId id = new CallId(stream, number);
     sent.put(number, call);
     call.markSent(to, id);
-    if (!shared.streams.send(to, id, call, sent.size() > 1 || shared.outboxes.size() > 1)) {
+    boolean expectMore = sent.size() > 1 || shared.outboxes.size() > 1;
+    if (!shared.streams.send(to, id, call, sent.firstKey() > lastDetached, expectMore)) {
       sent.remove(number);
       requeue(number, call);
       backOff();
@@ -376,6 +379,7 @@ final class CallOutbox {
   /** Withdraws a call, unless it has been sent. */
   synchronized boolean withdraw(PendingCall call) {
     boolean found = waiting.values().remove(call);
+    lastDetached = shared.streams.nextNumber(); // its caller continues
     retireIfEmpty();
     return found;
   }

@@ -137,7 +137,7 @@ final class CallStreams {
   }
 
   /** Sends a call, which may be answered before this returns; false if it was definitely not sent. */
-  boolean send(NodeId to, CallId id, PendingCall call, boolean expectMore) {
+  boolean send(NodeId to, CallId id, PendingCall call, boolean blocking, boolean expectMore) {
     CallPlan plan = call.plan();
     if (to.equals(cluster.self())) {
       incoming.dispatch(
@@ -153,7 +153,7 @@ final class CallStreams {
               call.chain(),
               call.headersToSend(incoming.local.clock()),
               null,
-              call.callerThread()),
+              call.callerThread(), blocking),
           new LocalReply(this, to, id));
       return true;
     }
@@ -177,8 +177,9 @@ final class CallStreams {
         && cluster.allows(MethodContract.LEVEL);
     List<String> context = foreign ? headers.encode(plans.contractOf(plan)) : headers.encode();
     long due = deadline.getAsLong();
+    boolean marked = blocking && session.knowsBlockingRequests();
     Request request = new Request(
-        id, call.child(), plan.type(), plan.key(), due, call.chain(), arguments, context);
+        id, call.child(), plan.type(), plan.key(), due, call.chain(), arguments, context, marked);
     return session.send(request, expectMore);
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.child.state.StateRules;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Caller;
@@ -73,6 +74,8 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   private @Nullable CallIdentity identity;
   private @Nullable JoinedCall joined;
   private boolean beginsUnit;
+  private boolean reorderable;
+  private boolean reads;
   private long queuedAt;
   private boolean first; // it may have created its entity, so it is not refused for load
   private volatile boolean concurrent;
@@ -127,6 +130,8 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
       child.enqueue(this);
       return;
     }
+    reorderable = target != null && isReorderable(target, child.bean());
+    reads = target != null && target.mode().readOnly() && identity == null;
     first = child.markCalled();
     if (first || fitsBehind(child.waiting())) {
       queuedAt = local.now();
@@ -134,6 +139,26 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
       queued = true;
       node.sweeper.schedule();
     }
+  }
+
+  /** Only a child whose writes keep the turn until their commit gains from another order. */
+  private boolean isReorderable(Target target, SupervisedBean called) {
+    return arrival.blocking()
+        && joined == null
+        && (identity == null || identity instanceof CallIdentity.Keyed)
+        && !(beginsUnit || target.mode().pipelined() || RecordMethods.declares(method))
+        && called.state().filter(StateRules::replicatesEachCall).isPresent();
+  }
+
+  @Override
+  public boolean passesWrites() {
+    return reorderable && reads;
+  }
+
+  /** Slow reads must not use up the deadline of a write. */
+  @Override
+  public boolean yieldsToReads() {
+    return reorderable && local.now() - queuedAt < (arrival.deadline() - queuedAt) / 10;
   }
 
   /** Refuses the call unless the node has memory for it behind that many others. */

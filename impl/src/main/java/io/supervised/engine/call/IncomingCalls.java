@@ -80,6 +80,7 @@ final class IncomingCalls {
    * @param size the bytes that it retains; 0 for a local call, which is counted as an outgoing one
    * @param deadline by the clock of this node
    * @param callerThread null unless a local caller wants to run it
+   * @param blocking as in {@link io.supervised.engine.call.frame.CallFrame.Request}
    */
   record Arrival(
       NodeId caller,
@@ -93,7 +94,7 @@ final class IncomingCalls {
       List<String> chain,
       CallHeaders headers,
       @Nullable String contract,
-      @Nullable CallerThread callerThread) {}
+      @Nullable CallerThread callerThread, boolean blocking) {}
 
   /** Identifies a call among all incoming calls. */
   record CallKey(NodeId node, CallId call) {}

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.child.commit.CallMode;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +47,7 @@ class DirectCallTest {
     DirectCall call = new DirectCall(
         new OutgoingCall("cart", plan, new Object[0], null, 0, CallHeaders.NONE),
         DirectCallTest.class,
-        new Target(method, false, false, Map.of()),
+        new Target(method, false, CallMode.of(method.getDeclaringClass(), method), Map.of()),
         List.of(),
         local);
     call.perform(new Answering());

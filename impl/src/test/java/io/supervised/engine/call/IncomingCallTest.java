@@ -65,7 +65,7 @@ class IncomingCallTest {
             List.of(),
             CallHeaders.NONE,
             null,
-            null),
+            null, false),
         new Failing());
     Delivery call = child.queued.get(0);
 

@@ -16,20 +16,26 @@ public record YcsbOperations(
   private static final int SPLIT = Integer.getInteger("ycsb.split", 45);
   private static final int END = Integer.getInteger("ycsb.end", 81);
 
-  public static Row inMemory(String name, double updates) {
+  public static YcsbOperations inMemory(String name, double updates) {
     Workload workload = new Workload(Workload.Work.YCSB, true, "");
     return new YcsbOperations(name, updates, 3, workload, Product.HAZELCAST);
   }
 
-  public static Row inProduction(String name, double updates, int nodes, String database) {
+  public static YcsbOperations inProduction(String name, double updates, int nodes, String database) {
     Workload workload =
         new Workload(Workload.Work.YCSB, true, database, Workload.Setup.PARTITIONED_TLS);
     return new YcsbOperations(name, updates, nodes, workload, Product.JDBC);
   }
 
+  /** The same row for Supervised alone, whose entities are {@code @Pipelined}. */
+  public Row pipelined() {
+    Workload other = new Workload(Workload.Work.PIPELINED_YCSB, true, workload.database(), workload.setup());
+    return new YcsbOperations(name + "-pipelined", updates, nodes, other, peer);
+  }
+
   @Override
   public List<Product> products() {
-    return List.of(Product.SUPERVISED, peer);
+    return workload.work() == Workload.Work.PIPELINED_YCSB ? List.of(Product.SUPERVISED) : List.of(Product.SUPERVISED, peer);
   }
 
   @Override

@@ -8,7 +8,7 @@ import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import java.util.Optional;
 
-/** {@code read} sees an acknowledged unit at each of its accounts, on any node. */
+/** {@code read} and a read-only call see an acknowledged unit at each of its accounts, on any node. */
 public final class Reads implements Feature {
 
   @Override
@@ -27,6 +27,8 @@ public final class Reads implements Feature {
             assertThat(booked)
                 .as("what a read of %s shows of %s", id, transfer.key())
                 .contains(transfer.amountFor(id));
+            boolean seen = client.ask("asks " + id, bank -> bank.account(id).hasBooked(transfer.number()));
+            assertThat(seen).as("whether a call to %s sees %s", id, transfer.key()).isTrue();
           }
         });
   }

@@ -15,6 +15,8 @@ public sealed interface CallFrame {
    * @param deadline by the monotonic clock of the host, in nanoseconds; never later than the caller's
    * @param chain the children that wait for this call, outermost first
    * @param context as in {@code ContextPropagation}
+   * @param blocking whether the callers of this call, and of the sender's earlier unanswered calls to the child, all
+   *     wait for their replies. They are then different threads, which rely on no order
    */
   record Request(
       CallId id,
@@ -24,8 +26,10 @@ public sealed interface CallFrame {
       long deadline,
       List<String> chain,
       Bytes arguments,
-      List<String> context)
-      implements CallFrame {}
+      List<String> context, boolean blocking)
+      implements CallFrame {
+    public static final int BLOCKING_LEVEL = 6;
+  }
 
   /** A request of a kind that this version does not know. */
   record UnknownRequest(CallId id, int kind) implements CallFrame {}

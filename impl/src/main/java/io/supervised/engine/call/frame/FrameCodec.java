@@ -59,6 +59,7 @@ public final class FrameCodec {
   private static final int NOTICE = 70;
   private static final int UNIT_PROBE = 71;
   private static final int GIVE_WAY = 72;
+  private static final int BLOCKING_REQUEST = 73;
 
   private FrameCodec() {}
 
@@ -76,15 +77,16 @@ public final class FrameCodec {
   /** The bytes after the call id. They are exact for most requests and results, which saves a copy. */
   private static int sizeOf(CallFrame frame) {
     if (frame instanceof Request request) {
-      return 36 + request.child().length() + request.arguments().length();
+      return (request.blocking() ? 40 : 36) + request.child().length() + request.arguments().length();
     }
     return frame instanceof Returned returned ? 4 + returned.result().length() : 32;
   }
 
   private static void write(WireOutput out, CallFrame frame) {
     if (frame instanceof Request request) {
-      boolean plain = request.context().isEmpty();
-      write(out, plain ? REQUEST : REQUEST_WITH_CONTEXT, request.id());
+      boolean plain = request.context().isEmpty() && !request.blocking();
+      int kind = request.blocking() ? BLOCKING_REQUEST : REQUEST_WITH_CONTEXT;
+      write(out, plain ? REQUEST : kind, request.id());
       out.writeText(request.child());
       out.writeLong(request.type());
       out.writeLong(request.method());
@@ -202,8 +204,7 @@ public final class FrameCodec {
   private static CallFrame frame(WireInput in) throws IOException {
     int kind = (byte) in.readUnsignedByte();
     return switch (kind) {
-      case REQUEST -> request(in, false);
-      case REQUEST_WITH_CONTEXT -> request(in, true);
+      case REQUEST, REQUEST_WITH_CONTEXT, BLOCKING_REQUEST -> request(in, kind);
       case RETURNED -> new Returned(call(in), content(in));
       case THREW -> new Threw(call(in), content(in));
       case UNSENDABLE -> new Unsendable(call(in), in.readText(), in.readText(), in.readText());
@@ -217,7 +218,7 @@ public final class FrameCodec {
     };
   }
 
-  private static Request request(WireInput in, boolean withContext) throws IOException {
+  private static Request request(WireInput in, int kind) throws IOException {
     return new Request(
         call(in),
         in.readText(),
@@ -226,7 +227,7 @@ public final class FrameCodec {
         in.readLong(),
         texts(in),
         content(in),
-        withContext ? texts(in) : List.of());
+        kind == REQUEST ? List.of() : texts(in), kind == BLOCKING_REQUEST);
   }
 
   private static CallFrame refusable(int kind, WireInput in) throws IOException {

@@ -57,6 +57,16 @@ public interface Delivery {
     return false;
   }
 
+  /** Whether it is a read that may run before the waiting calls that {@linkplain #yieldsToReads yield} to it. */
+  default boolean passesWrites() {
+    return false;
+  }
+
+  /** Whether no later caller can rely on its effect yet, and it has time to spare. Takes no lock. */
+  default boolean yieldsToReads() {
+    return false;
+  }
+
   /** The time until the deadline of its caller; empty if no caller waits for it. */
   default Optional<Duration> timeLeft() {
     return Optional.empty();

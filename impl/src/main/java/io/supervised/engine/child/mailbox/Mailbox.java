@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the calls of one activation one at a time in arrival order, and concurrent calls alongside them. At most {@code capacity} calls are
- * queued or running concurrently.
+ * queued or running concurrently. When a call ends, the reads that are waiting {@linkplain Delivery#passesWrites pass}
+ * the writes ahead of them.
  *
  * <p>While calls are queued, one thread of the executor drains them. A caller that finds the mailbox idle may {@link #enter} it instead,
  * and run the call on its own thread. While the mailbox is on {@link #hold}, new calls wait. While a unit of work has {@linkplain #reserve reserved} it, only the calls of that unit run. Thread-safe.
@@ -30,6 +31,8 @@ public final class Mailbox {
   /** Bounds how long a lender overlooks that the mailbox has closed. */
   private static final long LOAN_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+  private static final int UNCOUNTED = -1;
+
   private final int capacity;
   private final Executor executor;
   private final Consumer<Delivery> handler;
@@ -37,6 +40,7 @@ public final class Mailbox {
   private Deque<Delivery> deferred = NEVER_USED; // waits for the end of a hold
   private Deque<Delivery> aside = NEVER_USED; // waits for a background slot
   private @Nullable Delivery exempt; // from the hold
+  private int readWindow; // how many of the waiting calls were there when the last write ended
   private boolean busy;
   private int runningConcurrent; // running concurrent calls
   private boolean held;
@@ -184,7 +188,29 @@ public final class Mailbox {
     return null;
   }
 
+  /** Moves the next read to the front. One that has arrived after the last write waits, so that no write starves. */
+  private void advanceRead() {
+    if (readWindow == UNCOUNTED) {
+      readWindow = waiting.size();
+    }
+    if (readWindow < 2 || reservation != null || loan != null) {
+      return;
+    }
+    int left = readWindow;
+    for (Delivery each : waiting) {
+      if (each.passesWrites()) {
+        waiting.remove(each);
+        waiting.addFirst(each);
+        return;
+      } else if (--left == 0 || !each.yieldsToReads()) {
+        break;
+      }
+    }
+    readWindow = 0;
+  }
+
   private void remove(Delivery next) {
+    readWindow = next.passesWrites() || next.settlesUnit() ? Math.max(0, readWindow - 1) : UNCOUNTED;
     if (!waiting.remove(next)) {
       deferred.remove(next);
     }
@@ -329,6 +355,7 @@ public final class Mailbox {
       return false;
     }
     busy = true;
+    readWindow = UNCOUNTED;
     return true;
   }
 
@@ -499,6 +526,7 @@ public final class Mailbox {
       parked = true;
       return true;
     }
+    advanceRead();
     if (peek() != null) {
       return false;
     }

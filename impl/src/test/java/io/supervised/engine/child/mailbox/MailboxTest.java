@@ -45,6 +45,29 @@ class MailboxTest {
   }
 
   @Test
+  void a_read_that_arrives_after_a_write_has_ended_waits_for_the_next_write() {
+    assertThat(mailbox.enter()).isTrue();
+    mailbox.add(blocking("write 1", () -> {}));
+    mailbox.add(blocking("write 2", () -> {}));
+    mailbox.add(blocking("read 1", () -> mailbox.add(blocking("read 2", () -> {}))));
+    mailbox.leave();
+    threads.remove().run();
+    assertThat(events).containsExactly("read 1", "write 1", "read 2", "write 2");
+  }
+
+  @Test
+  void a_read_waits_for_the_commit_of_the_running_write() {
+    mailbox.add(blocking("write 1", mailbox::extendTurn));
+    mailbox.add(blocking("write 2", () -> {}));
+    mailbox.add(blocking("read", () -> {}));
+    threads.remove().run();
+    assertThat(events).containsExactly("write 1");
+    mailbox.endTurn();
+    threads.remove().run();
+    assertThat(events).containsExactly("write 1", "read", "write 2");
+  }
+
+  @Test
   void calls_beyond_the_capacity_are_refused() {
     for (String name : List.of("one", "two", "three", "four")) {
       mailbox.add(call(name));
@@ -285,6 +308,20 @@ class MailboxTest {
 
   private Call call(String name) {
     return new Call(name, () -> {});
+  }
+
+  private Call blocking(String name, Runnable method) {
+    return new Call(name, method) {
+      @Override
+      public boolean passesWrites() {
+        return name.startsWith("read");
+      }
+
+      @Override
+      public boolean yieldsToReads() {
+        return true;
+      }
+    };
   }
 
   private Call concurrent(String name) {
