@@ -1,8 +1,8 @@
 package io.supervised.comparison;
 
-import io.supervised.Pipelined;
 import io.supervised.Entities;
 import io.supervised.Keep;
+import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
@@ -16,7 +16,10 @@ import java.util.concurrent.CompletionStage;
 
 /** An entity for each record of YCSB, which is called through its stub. */
 final class SupervisedRecords implements Contender, Records {
-  private final Class<? extends User> type = Workload.ofThisNode().work() == Workload.Work.PIPELINED_YCSB ? PipelinedUser.class : User.class;
+  private final Class<? extends User> type =
+      Workload.ofThisNode().work() == Workload.Work.PIPELINED_YCSB
+          ? PipelinedUser.class
+          : User.class;
   private final SeContainer container =
       SupervisedContender.container(type, SupervisedContender.Database.class);
   private final Supervisor supervisor = container.select(Supervisor.class).get();

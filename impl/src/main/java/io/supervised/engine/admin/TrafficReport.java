@@ -5,6 +5,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Request;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ChildWork;
 import io.supervised.engine.metrics.LatencyHistogram;
@@ -56,6 +57,7 @@ record TrafficReport(
       long callerErrors,
       double errorPercent,
       List<String> silentNodes,
+      List<String> commitBound,
       List<BusyBean> beans,
       List<BusyChild> children) {}
 
@@ -84,6 +86,7 @@ record TrafficReport(
   /** Reports the totals of all calls, then up to {@code limit} beans and children, in descending order of busy time. */
   Top top(Request request) {
     int limit = request.number("limit", BUSIEST, Request.MAX_LIMIT);
+    var commitBound = nodes.commitBound();
     Map<String, CallReport> reports = nodes.calls(List.of(), limit);
     Totals all = sum(reports);
     Collection<NodeActivity> callers = activity.get().values();
@@ -100,6 +103,7 @@ record TrafficReport(
             .map(ClusterNode::name)
             .filter(node -> !reports.containsKey(node) || !reports.get(node).counted())
             .toList(),
+        Waits.join(commitBound).stream().sorted().limit(limit).toList(),
         busiest(all.beans())
             .map(bean -> new BusyBean(bean, calls(all.beans(), bean), count.ofBean(bean)))
             .limit(limit)

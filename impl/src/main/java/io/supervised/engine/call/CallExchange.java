@@ -256,7 +256,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             request.chain(),
             CallHeaders.decode(request.context()),
             CallHeaders.contractIn(request.context()),
-            null, request.blocking()),
+            null,
+            request.blocking()),
         reply);
   }
 

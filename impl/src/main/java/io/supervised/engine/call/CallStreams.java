@@ -153,7 +153,8 @@ final class CallStreams {
               call.chain(),
               call.headersToSend(incoming.local.clock()),
               null,
-              call.callerThread(), blocking),
+              call.callerThread(),
+              blocking),
           new LocalReply(this, to, id));
       return true;
     }

@@ -1,6 +1,5 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.child.state.StateRules;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Caller;
@@ -27,6 +26,7 @@ import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.child.state.Rollout.Gap;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.codec.OtherReleaseException;
 import java.lang.reflect.InvocationTargetException;

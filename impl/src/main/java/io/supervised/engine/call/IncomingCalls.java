@@ -94,7 +94,8 @@ final class IncomingCalls {
       List<String> chain,
       CallHeaders headers,
       @Nullable String contract,
-      @Nullable CallerThread callerThread, boolean blocking) {}
+      @Nullable CallerThread callerThread,
+      boolean blocking) {}
 
   /** Identifies a call among all incoming calls. */
   record CallKey(NodeId node, CallId call) {}

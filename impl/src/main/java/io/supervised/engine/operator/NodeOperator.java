@@ -33,6 +33,9 @@ public interface NodeOperator {
    */
   CompletionStage<CallReport> calls(List<String> named, int busiest);
 
+  /** The children of this node that would gain from {@code @Pipelined}. A node of 0.1.0-M6 refuses the request. */
+  CompletionStage<List<String>> commitBound();
+
   CompletionStage<List<Problem>> problems();
 
   /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */

@@ -186,6 +186,8 @@ async function showStatus() {
   showNodes(status, processes);
   showStores(processes.stores);
   fill('calls', [CHILD_COLUMN, ['Node', row => row.node], ...CALLS, BUSY], top.children, 'No calls');
+  note('calls-note', top.commitBound?.length
+    && `Calls to ${top.commitBound.join(', ')} queue behind commits. With @Pipelined, they would share writes.`);
 }
 
 function offerBeans(rows) {

@@ -117,7 +117,7 @@ class AdminTest {
       assertThat(read(node, "api/beans")).containsPattern("\"bean\":\"clerk\"[^}]*" + ofAll);
       assertThat(read(node, "api/top?limit=3"))
           .containsPattern("^\\{" + ofAll)
-          .contains("\"silentNodes\":[]")
+          .contains("\"silentNodes\":[]", "\"commitBound\":[]")
           .containsPattern("\\{\"bean\":\"clerk\"," + ofAll)
           .containsPattern("\\[(\\{\"child\":\"clerk-\\d\"," + ofOne + ",?){3}]");
       assertThat(read(node, "api/children"))

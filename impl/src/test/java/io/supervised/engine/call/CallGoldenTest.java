@@ -68,7 +68,8 @@ class CallGoldenTest {
   }
 
   private static CallFrame request(List<String> context) {
-    return new CallFrame.Request(CALL, "cart", 9, 10, 11, List.of("caller"), CONTENT, context, false);
+    return new CallFrame.Request(
+        CALL, "cart", 9, 10, 11, List.of("caller"), CONTENT, context, false);
   }
 
   private static byte[] encoded(CallFrame frame) {

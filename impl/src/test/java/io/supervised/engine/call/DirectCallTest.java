@@ -1,6 +1,5 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.child.commit.CallMode;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.location.PlainChildren;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;

@@ -65,7 +65,8 @@ class IncomingCallTest {
             List.of(),
             CallHeaders.NONE,
             null,
-            null, false),
+            null,
+            false),
         new Failing());
     Delivery call = child.queued.get(0);
 

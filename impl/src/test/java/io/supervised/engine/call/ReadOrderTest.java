@@ -35,7 +35,9 @@ class ReadOrderTest {
   private final Semaphore gate = new Semaphore(0);
   private volatile LiveChild running;
 
-  private final TwoNodes two = new TwoNodes("read-order-test", LONG_DEADLINE,
+  private final TwoNodes two = new TwoNodes(
+      "read-order-test",
+      LONG_DEADLINE,
       itself -> List.of(TwoNodes.template(Tally.class, context -> {
             running = (LiveChild) context;
             return InstanceFactory.of(() -> new Tally(gate)).create(context);
@@ -93,7 +95,9 @@ class ReadOrderTest {
 
   /** A write yields for a tenth of its deadline, which must outlast the test. */
   private Child<Tally> tally(boolean remote) {
-    return (remote ? two.other() : two.host()).child(Tally.class, "tally").within(Duration.ofHours(1));
+    return (remote ? two.other() : two.host())
+        .child(Tally.class, "tally")
+        .within(Duration.ofHours(1));
   }
 
   private void occupy() {
@@ -101,7 +105,8 @@ class ReadOrderTest {
     await().atMost(SOON).until(gate::hasQueuedThreads);
   }
 
-  private FutureTask<Integer> queue(boolean remote, Child.Call<Tally, Integer, RuntimeException> call) {
+  private FutureTask<Integer> queue(
+      boolean remote, Child.Call<Tally, Integer, RuntimeException> call) {
     int before = running.calls().waiting();
     FutureTask<Integer> result = new FutureTask<>(() -> tally(remote).call(call));
     new Thread(result).start();

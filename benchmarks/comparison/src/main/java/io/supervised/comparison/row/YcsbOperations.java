@@ -21,7 +21,8 @@ public record YcsbOperations(
     return new YcsbOperations(name, updates, 3, workload, Product.HAZELCAST);
   }
 
-  public static YcsbOperations inProduction(String name, double updates, int nodes, String database) {
+  public static YcsbOperations inProduction(
+      String name, double updates, int nodes, String database) {
     Workload workload =
         new Workload(Workload.Work.YCSB, true, database, Workload.Setup.PARTITIONED_TLS);
     return new YcsbOperations(name, updates, nodes, workload, Product.JDBC);
@@ -29,13 +30,16 @@ public record YcsbOperations(
 
   /** The same row for Supervised alone, whose entities are {@code @Pipelined}. */
   public Row pipelined() {
-    Workload other = new Workload(Workload.Work.PIPELINED_YCSB, true, workload.database(), workload.setup());
+    Workload other =
+        new Workload(Workload.Work.PIPELINED_YCSB, true, workload.database(), workload.setup());
     return new YcsbOperations(name + "-pipelined", updates, nodes, other, peer);
   }
 
   @Override
   public List<Product> products() {
-    return workload.work() == Workload.Work.PIPELINED_YCSB ? List.of(Product.SUPERVISED) : List.of(Product.SUPERVISED, peer);
+    return workload.work() == Workload.Work.PIPELINED_YCSB
+        ? List.of(Product.SUPERVISED)
+        : List.of(Product.SUPERVISED, peer);
   }
 
   @Override

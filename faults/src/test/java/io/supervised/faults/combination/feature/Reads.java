@@ -27,8 +27,11 @@ public final class Reads implements Feature {
             assertThat(booked)
                 .as("what a read of %s shows of %s", id, transfer.key())
                 .contains(transfer.amountFor(id));
-            boolean seen = client.ask("asks " + id, bank -> bank.account(id).hasBooked(transfer.number()));
-            assertThat(seen).as("whether a call to %s sees %s", id, transfer.key()).isTrue();
+            boolean seen =
+                client.ask("asks " + id, bank -> bank.account(id).hasBooked(transfer.number()));
+            assertThat(seen)
+                .as("whether a call to %s sees %s", id, transfer.key())
+                .isTrue();
           }
         });
   }

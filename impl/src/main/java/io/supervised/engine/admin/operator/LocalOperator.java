@@ -53,6 +53,11 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
   }
 
   @Override
+  public CompletionStage<List<String>> commitBound() {
+    return CompletableFuture.completedFuture(parts.host.commitBound(System.nanoTime()));
+  }
+
+  @Override
   public CompletionStage<List<Problem>> problems() {
     return CompletableFuture.completedFuture(parts.lifecycle.problems());
   }

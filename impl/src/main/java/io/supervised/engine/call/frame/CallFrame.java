@@ -26,7 +26,8 @@ public sealed interface CallFrame {
       long deadline,
       List<String> chain,
       Bytes arguments,
-      List<String> context, boolean blocking)
+      List<String> context,
+      boolean blocking)
       implements CallFrame {
     public static final int BLOCKING_LEVEL = 6;
   }

@@ -77,7 +77,9 @@ public final class FrameCodec {
   /** The bytes after the call id. They are exact for most requests and results, which saves a copy. */
   private static int sizeOf(CallFrame frame) {
     if (frame instanceof Request request) {
-      return (request.blocking() ? 40 : 36) + request.child().length() + request.arguments().length();
+      return (request.blocking() ? 40 : 36)
+          + request.child().length()
+          + request.arguments().length();
     }
     return frame instanceof Returned returned ? 4 + returned.result().length() : 32;
   }
@@ -227,7 +229,8 @@ public final class FrameCodec {
         in.readLong(),
         texts(in),
         content(in),
-        kind == REQUEST ? List.of() : texts(in), kind == BLOCKING_REQUEST);
+        kind == REQUEST ? List.of() : texts(in),
+        kind == BLOCKING_REQUEST);
   }
 
   private static CallFrame refusable(int kind, WireInput in) throws IOException {

@@ -31,6 +31,7 @@ import io.supervised.engine.child.mailbox.RunningCalls.Running;
 import io.supervised.engine.child.mailbox.StuckCallLimits;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.metrics.LatencyHistogram;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -439,6 +440,23 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
         ? next.invoke(call)
         : ObservedInstance.observe(
             recent, (method, arguments) -> next.invoke(call), call.method(), call.arguments());
+  }
+
+  @Override
+  public void commitBegan(CallMode mode, CompletionStage<WriteOutcome> write) {
+    RecentCalls counted = recent;
+    if (counted != null
+        && !(mode.pipelined() || mode.unit() || mode.concurrent())
+        && waiting() > 0) {
+      long begun = System.nanoTime();
+      var unused = write.thenRun(() -> counted.addCommitWait(begun, System.nanoTime()));
+    }
+  }
+
+  /** The share of the last minute in which calls have waited for commits that pipelining would overlap. */
+  double commitWait(long now) {
+    boolean eachCall = bean().state().filter(StateRules::replicatesEachCall).isPresent();
+    return recent != null && eachCall ? recent.commitWait(now) : 0;
   }
 
   /** Notes a pending result, and returns it. The {@link #replyExecutor} accounts for a {@link HeldReply}. */

@@ -194,6 +194,14 @@ public final class ChildHost {
     return new CallStatistics(children.values(), metrics, countsCalls).report(named, busiest);
   }
 
+  /** The children whose calls have waited for earlier commits during a tenth of the last minute. */
+  public List<String> commitBound(long now) {
+    return children.values().stream()
+        .filter(child -> child.calls().commitWait(now) >= 0.1)
+        .map(child -> child.plan().name())
+        .toList();
+  }
+
   /** The activation of that name, also while it starts or stops. */
   public Optional<LiveChild> activationOf(String name) {
     return Optional.ofNullable(children.get(name));

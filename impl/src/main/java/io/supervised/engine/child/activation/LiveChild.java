@@ -44,7 +44,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -486,14 +485,17 @@ public final class LiveChild implements EntityActivation, Movable {
         .onDemand()
         .flatMap(OnDemand::idleTimeout)
         .map(timeout -> timeout.minusNanos(idle));
-    return Stream.concat(limit.stream(), life.untilEnd(idle).stream()).min(Duration::compareTo);
+    Optional<Duration> end = life.untilEnd(idle); // no stream: asked of all children twice a second
+    return end.isEmpty() || (limit.isPresent() && limit.get().compareTo(end.get()) < 0)
+        ? limit
+        : end;
   }
 
   /** When it was last used, by {@code TimerClock.nanoTime}; empty if it is busy, holds a resource or does not run. */
   public OptionalLong idleSince() {
     return isRunning()
             && resources.isEmpty()
-            && parts().stream().noneMatch(ActivationPart::isBusy)
+            && (parts.isEmpty() || parts().stream().noneMatch(ActivationPart::isBusy))
             && usedLedger().filter(ChildLedger::keepsChildActive).isEmpty()
         ? calls.idleSince()
         : OptionalLong.empty();

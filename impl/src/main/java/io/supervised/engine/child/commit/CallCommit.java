@@ -290,6 +290,7 @@ public final class CallCommit {
     StateKeeper keeper = child.requireKeeper();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
     events.commitAfter(write);
+    child.turn().commitBegan(mode, write);
     if (write.isDone()
         || mode.concurrent()
         || !child.turn().mayHoldReply()

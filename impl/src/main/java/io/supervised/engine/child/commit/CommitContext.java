@@ -84,6 +84,9 @@ public interface CommitContext {
      */
     Executor extendTurn();
 
+    /** Reports the write for which the reply of a call waits. */
+    void commitBegan(CallMode mode, CompletionStage<WriteOutcome> write);
+
     /** Whether the caller of the call that has the turn accepts a {@link CallCommit.HeldReply}. */
     boolean mayHoldReply();
 

@@ -210,7 +210,8 @@ public final class Mailbox {
   }
 
   private void remove(Delivery next) {
-    readWindow = next.passesWrites() || next.settlesUnit() ? Math.max(0, readWindow - 1) : UNCOUNTED;
+    readWindow =
+        next.passesWrites() || next.settlesUnit() ? Math.max(0, readWindow - 1) : UNCOUNTED;
     if (!waiting.remove(next)) {
       deferred.remove(next);
     }

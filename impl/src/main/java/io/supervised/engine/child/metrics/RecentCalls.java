@@ -4,6 +4,7 @@ import static io.supervised.engine.metrics.LatencyHistogram.MINUTE;
 
 import io.supervised.engine.metrics.LatencyHistogram;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * current one. An idle child allocates no counters. Thread-safe.
  */
 public final class RecentCalls implements MethodTimer {
+
+  private static final int COMMIT_WAIT = LatencyHistogram.SIZE;
 
   private final Map<Method, MethodCounters> methods;
   private long minute;
@@ -34,15 +37,29 @@ public final class RecentCalls implements MethodTimer {
   }
 
   private synchronized void add(long now, int bucket, long nanos, boolean failed) {
+    long[] counts = countsAt(now);
+    counts[bucket]++;
+    counts[LatencyHistogram.NANOS] += nanos;
+    counts[LatencyHistogram.FAILED] += failed ? 1 : 0;
+  }
+
+  /** Adds a commit for which other calls have waited. */
+  public synchronized void addCommitWait(long begun, long now) {
+    countsAt(now)[COMMIT_WAIT] += now - begun;
+  }
+
+  /** The duration of those commits, as a fraction of one minute. */
+  public synchronized double commitWait(long now) {
+    rotate(now);
+    return faded(COMMIT_WAIT, now) / MINUTE;
+  }
+
+  private long[] countsAt(long now) {
     rotate(now);
     if (current == null) {
-      current = new long[LatencyHistogram.SIZE];
+      current = new long[COMMIT_WAIT + 1];
     }
-    current[bucket]++;
-    current[LatencyHistogram.NANOS] += nanos;
-    if (failed) {
-      current[LatencyHistogram.FAILED]++;
-    }
+    return current;
   }
 
   private void rotate(long now) {
@@ -59,11 +76,13 @@ public final class RecentCalls implements MethodTimer {
     if (current == null && previous == null) {
       return LatencyHistogram.EMPTY;
     }
-    double left = 1 - (double) Math.floorMod(now, MINUTE) / MINUTE;
     double[] counts = new double[LatencyHistogram.SIZE];
-    for (int i = 0; i < counts.length; i++) {
-      counts[i] = (current == null ? 0 : current[i]) + (previous == null ? 0 : left * previous[i]);
-    }
+    Arrays.setAll(counts, at -> faded(at, now));
     return new LatencyHistogram(counts);
+  }
+
+  private double faded(int at, long now) {
+    double left = 1 - (double) Math.floorMod(now, MINUTE) / MINUTE;
+    return (current == null ? 0 : current[at]) + (previous == null ? 0 : left * previous[at]);
   }
 }

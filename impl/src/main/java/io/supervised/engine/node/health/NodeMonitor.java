@@ -31,9 +31,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers monitoring questions about a running node and its cluster: health, problems, calls and certificates. Thread-safe. */
 public final class NodeMonitor {
@@ -150,6 +152,16 @@ public final class NodeMonitor {
         survey.askOthers(node -> node.call(operator -> operator.calls(children, busiest)))));
     reports.put(survey.self(), host.calls(children, busiest));
     return reports;
+  }
+
+  /** Completes within a second with the children that would gain from {@code @Pipelined}. */
+  public CompletionStage<List<String>> commitBound() {
+    List<String> own = host.commitBound(System.nanoTime());
+    return survey
+        .askOthers(node -> node.call(operator -> operator.commitBound()))
+        .thenApply(
+            others -> Stream.concat(own.stream(), others.values().stream().flatMap(List::stream))
+                .toList());
   }
 
   /** Returns the names of the members that accept no children, because they are drained or leaving. */

@@ -74,7 +74,7 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
 
   private final ScheduledExecutorService timer;
   private final ChildThreads threads;
-  private final ChildHost host;
+  final ChildHost host;
   private final ChildPlan plan;
 
   public ChildFixture(Class<?> type, InstanceFactory factory) {

@@ -26,6 +26,7 @@ class HeldReplyTest {
     fixture = ChildFixture.of(Counting.bean(type, Durability.EACH_CALL, 0), constructor);
     fixture.holdsReplies = true;
     fixture.replicated = replicated;
+    fixture.host.countCalls();
     fixture.start();
   }
 
@@ -67,6 +68,33 @@ class HeldReplyTest {
     replicated.complete(true);
 
     eventually("add: [0]", "add: [0, 1]", "size: 2");
+  }
+
+  @Test
+  void a_commit_for_which_another_call_waits_is_counted() {
+    start(Plain.class, Plain::new);
+    ChildCalls calls = addTwiceAtOnce();
+    await().atMost(SOON).until(() -> calls.commitWait(System.nanoTime()) > 0);
+  }
+
+  @Test
+  void a_pipelined_commit_is_not_counted() {
+    start(Hot.class, () -> new Hot(fixture));
+    ChildCalls calls = addTwiceAtOnce();
+    eventually("add: [0]", "add: [0, 1]");
+    assertThat(calls.commitWait(System.nanoTime())).isZero();
+  }
+
+  private ChildCalls addTwiceAtOnce() {
+    ChildCalls calls = fixture.running().calls();
+    calls.mailbox().hold();
+    fixture.begin("add");
+    fixture.begin("add");
+    calls.mailbox().resume();
+    eventually("kept");
+    awaitNoThread();
+    replicated.complete(true);
+    return calls;
   }
 
   @Test
