@@ -71,12 +71,19 @@ public final class ApplicationContexts implements Executor {
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {
     Executor executor = contextual;
+    if (executor == null) {
+      Boolean outer = applied.get();
+      applied.set(true);
+      try {
+        return work.call();
+      } finally {
+        applied.set(outer);
+      }
+    }
     Attempt<V> attempt = new Attempt<>(work);
     Runnable task = inherited(attempt);
     try {
-      if (executor != null) {
-        executor.execute(task);
-      }
+executor.execute(task);
     } catch (RuntimeException notRunning) {
       // a server may refuse its contexts while it deploys or undeploys an application
       if (attempt.begun) {

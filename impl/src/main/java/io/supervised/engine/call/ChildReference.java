@@ -317,7 +317,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   private CallRouter router(@Nullable Method method) {
     CallRouter router = routers.routerFor(name, type(), method, within);
-    return headers.equals(CallHeaders.NONE) ? router : router.with(headers);
+    return Objects.equals(headers, CallHeaders.NONE) ? router : router.with(headers);
   }
 
   @Override
@@ -369,7 +369,9 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
-      return guarded(() -> router(method).invoke(name, type(), method, arguments, within));
+      return guard == null ? route(method, arguments) : guarded(() -> route(method, arguments)); }
+
+ private @Nullable Object route(Method method, @Nullable Object[] arguments) throws Throwable { return router(method).invoke(name, type(), method, arguments, within);
     }
 
     @Override

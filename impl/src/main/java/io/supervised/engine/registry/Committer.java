@@ -138,7 +138,7 @@ public final class Committer implements AutoCloseable {
 
   /** Tells the observers of a write. A holder calls this method itself only for a write that bypasses {@link #commit}. */
   public void announce(String key, ChildEntry entry) {
-    observers.forEach(observer -> observer.begun(key, entry));
+    for (Observer observer : observers) { observer.begun(key, entry); }
   }
 
   /** The number of attempts to write an entry through Infinispan so far. */
@@ -153,7 +153,7 @@ public final class Committer implements AutoCloseable {
   }
 
   /** One attempt to commit an entry. */
-  private final class Write {
+  private final class Write implements CommitTargets.Outcome {
     private final Destination to;
     private final String key;
     private final ChildEntry entry;
@@ -169,31 +169,28 @@ public final class Committer implements AutoCloseable {
     }
 
     void replicate() {
-      to.storage().replicateInGroup(this::sendToOwners);
+      to.storage().replicateInGroup(() -> onSent(to.targets().owners().write(key, frame, this), this));
     }
 
-    private void sendToOwners() {
-      send(outcome -> to.targets().owners().write(key, frame, outcome), confirmed -> {
-        if (confirmed || before.hasLastedUntil(to.targets().view().get())) {
-          onReplies(confirmed);
-        } else {
-          attempt(key, entry);
-        }
-      });
+    @Override
+    public void ended(boolean confirmed) {
+      if (confirmed || before.hasLastedUntil(to.targets().view().get())) {
+        onReplies(confirmed);
+      } else {
+        attempt(key, entry);
+      }
     }
 
     void replicateWith(Write state) {
-      to.storage()
-          .replicateInGroup(() -> send(
-              outcome -> to.targets().owners().writeWithState(key, frame, state.frame, outcome),
-              confirmed -> {
-                onReplies(confirmed);
-                state.onReplies(confirmed);
-              }));
+      CommitTargets.Outcome both = confirmed -> {
+        onReplies(confirmed);
+        state.onReplies(confirmed);
+      };
+      to.storage().replicateInGroup(() -> onSent(to.targets().owners().writeWithState(key, frame, state.frame, both), both));
     }
 
-    private void send(Predicate<CommitTargets.Outcome> write, CommitTargets.Outcome outcome) {
-      if (write.test(outcome)) {
+    private void onSent(boolean direct, CommitTargets.Outcome outcome) {
+      if (direct) {
         directWrites.increment();
       } else {
         outcome.ended(false);
@@ -201,38 +198,40 @@ public final class Committer implements AutoCloseable {
     }
 
     private void onReplies(boolean confirmed) {
-      if (confirmed) {
-        orRetry(() -> to.storage().writeThrough(key, frame, this::confirm));
-      } else {
+      if (!confirmed) {
         grid.put(key, entry);
+        return;
+      }
+      try {
+        to.storage().writeThrough(key, frame, this::confirm);
+      } catch (RuntimeException | Error failure) { // including OutOfMemoryError
+        grid.retry(key, entry, failure);
       }
     }
 
     /** Every replicated entry passes here, also a retry that found itself in the data grid, so none bypasses the store. */
     void confirm() {
-      orRetry(() -> {
+      try {
         GridView after = to.targets().view().get();
-        Runnable written = () ->
-            to.listener().written(key, entry.written(), before, to.guard().confirmed(key, after));
-        Runnable notStored = () ->
-            to.listener().notStored(key, entry.written(), before, to.guard().confirmed(key, after));
-        to.storage().confirm(key, frame, () -> acknowledge(written), () -> acknowledge(notStored));
-      });
+        to.storage().confirm(key, frame, () -> report(after, true), () -> report(after, false));
+      } catch (RuntimeException | Error failure) {
+        grid.retry(key, entry, failure);
+      }
     }
 
-    private void acknowledge(Runnable outcome) {
+    private void report(GridView after, boolean stored) {
       for (Observer observer : observers) {
-        if (observer.holds(() -> acknowledge(outcome))) {
+        if (observer.holds(() -> report(after, stored))) {
           return;
         }
       }
-      orRetry(outcome);
-    }
-
-    private void orRetry(Runnable step) {
       try {
-        step.run();
-      } catch (RuntimeException | Error failure) { // including OutOfMemoryError
+        if (stored) {
+          to.listener().written(key, entry.written(), before, to.guard().confirmed(key, after));
+        } else {
+          to.listener().notStored(key, entry.written(), before, to.guard().confirmed(key, after));
+        }
+      } catch (RuntimeException | Error failure) {
         grid.retry(key, entry, failure);
       }
     }

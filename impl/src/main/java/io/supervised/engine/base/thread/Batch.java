@@ -28,7 +28,12 @@ public final class Batch {
       return;
     }
     Collector collector = new Collector(outer);
-    within(collector, () -> collector.run(work));
+    CURRENT.set(collector);
+    try {
+      collector.run(work);
+    } finally {
+      CURRENT.set(outer);
+    }
   }
 
   /** Runs work that may block, in a scope that does not rely on this thread for its flushes. */

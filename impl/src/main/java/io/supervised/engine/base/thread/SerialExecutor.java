@@ -85,26 +85,26 @@ public final class SerialExecutor {
 
   /** {@linkplain #dispatch Dispatches} a question, and completes with its answer, or with {@code otherwise} if it throws or is never asked. */
   public <T> CompletableFuture<T> ask(Supplier<CompletionStage<T>> question, T otherwise) {
-    return ask(this::dispatch, question, otherwise);
+    return ask(true, question, otherwise);
   }
 
   /** As {@link #ask}, but always {@linkplain #execute queues} the question. */
   public <T> CompletableFuture<T> askLater(Supplier<CompletionStage<T>> question, T otherwise) {
-    return ask(this::execute, question, otherwise);
+    return ask(false, question, otherwise);
   }
 
-  private static <T> CompletableFuture<T> ask(
-      Predicate<Runnable> submit, Supplier<CompletionStage<T>> question, T otherwise) {
+  private <T> CompletableFuture<T> ask(
+      boolean mayRunHere, Supplier<CompletionStage<T>> question, T otherwise) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    boolean asked = submit.test(() -> {
+    Runnable task = () -> {
       try {
         var unused = question.get().thenAccept(answer::complete);
       } catch (RuntimeException | Error failed) {
         answer.complete(otherwise);
         throw failed;
       }
-    });
-    if (!asked) {
+    };
+    if (!(mayRunHere ? dispatch(task) : execute(task))) {
       answer.complete(otherwise);
     }
     return answer;

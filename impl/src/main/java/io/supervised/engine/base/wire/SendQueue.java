@@ -43,20 +43,23 @@ public final class SendQueue {
   /** Passes the frames of a message to a receiver, as one {@link Batch}. */
   public static void unpack(
       UUID from, byte[] message, int offset, int length, FrameChannel.Receiver receiver) {
-    Batch.run(() -> {
-      if (length == 0 || message[offset] != PACKED) {
-        receiver.receive(from, message, offset, length);
-        return;
+    Batch.run(
+        length == 0 || message[offset] != PACKED
+            ? () -> receiver.receive(from, message, offset, length)
+            : new PackedFrames(from, ByteBuffer.wrap(message, offset + 1, length - 1), receiver));
+  }
+
+  /** Passes on one frame in each run, so that a failure drops no later frame. */
+  private record PackedFrames(UUID from, ByteBuffer in, FrameChannel.Receiver receiver) implements Runnable {
+    @Override
+    public void run() {
+      int size = in.getInt();
+      int start = in.position();
+      if (in.position(start + size).hasRemaining()) {
+        Batch.runAtEnd(this);
       }
-      ByteBuffer in = ByteBuffer.wrap(message, offset + 1, length - 1);
-      while (in.hasRemaining()) {
-        int size = in.getInt();
-        int start = in.position();
-        in.position(start + size);
-        Batch.runAtEnd(
-            () -> receiver.receive(from, message, start, size)); // a failure drops no later frame
-      }
-    });
+      receiver.receive(from, in.array(), start, size);
+    }
   }
 
   /** Whether the queue is so full that frames that can be retried should not be added. */

@@ -60,7 +60,7 @@ public class WireInput {
   }
 
   public final int readUnsignedByte() throws IOException {
-    return (int) readBigEndian(Byte.BYTES);
+    return bytes[skip(Byte.BYTES)] & 0xFF;
   }
 
   public final boolean readBoolean() throws IOException {
@@ -68,15 +68,15 @@ public class WireInput {
   }
 
   public final int readUnsignedShort() throws IOException {
-    return (int) readBigEndian(Short.BYTES);
+    return shortAt(skip(Short.BYTES));
   }
 
   public final int readInt() throws IOException {
-    return (int) readBigEndian(Integer.BYTES);
+    return intAt(skip(Integer.BYTES));
   }
 
   public final long readLong() throws IOException {
-    return readBigEndian(Long.BYTES);
+    int at = skip(Long.BYTES); return ((long) intAt(at) << Integer.SIZE) | Integer.toUnsignedLong(intAt(at + Integer.BYTES));
   }
 
   public final UUID readUuid() throws IOException {
@@ -151,13 +151,9 @@ public class WireInput {
     }
   }
 
-  private long readBigEndian(int length) throws IOException {
-    long value = 0;
-    for (int i = skip(length); i < position; i++) {
-      value = (value << Byte.SIZE) | (bytes[i] & 0xFF);
-    }
-    return value;
-  }
+private int intAt(int at) { return (shortAt(at) << Short.SIZE) | shortAt(at + Short.BYTES); }
+
+private int shortAt(int at) { return ((bytes[at] & 0xFF) << Byte.SIZE) | (bytes[at + 1] & 0xFF); }
 
   private int checked(int length) throws EOFException {
     if (length < 0 || length > remaining()) {

@@ -40,7 +40,8 @@ public class WireOutput {
   }
 
   public final void writeByte(int value) {
-    writeBigEndian(value, Byte.BYTES);
+    reserve(Byte.BYTES);
+ bytes[size++] = (byte) value;
   }
 
   public final void writeBoolean(boolean value) {
@@ -48,15 +49,16 @@ public class WireOutput {
   }
 
   public final void writeShort(int value) {
-    writeBigEndian(value, Short.BYTES);
+    writeByte(value >>> 8); writeByte(value);
   }
 
+  /** Has no loop, which the JIT compiler would optimize again for each field of a frame. */
   public final void writeInt(int value) {
-    writeBigEndian(value, Integer.BYTES);
+    reserve(Integer.BYTES); bytes[size] = (byte) (value >>> 24); bytes[size + 1] = (byte) (value >>> 16); bytes[size + 2] = (byte) (value >>> 8); bytes[size + 3] = (byte) value; size += Integer.BYTES;
   }
 
   public final void writeLong(long value) {
-    writeBigEndian(value, Long.BYTES);
+    writeInt((int) (value >>> Integer.SIZE)); writeInt((int) value);
   }
 
   public final void writeUuid(UUID id) {
@@ -72,10 +74,7 @@ public class WireOutput {
   public final void writeUTF(String text) {
     if (text.length() <= MAX_UTF_BYTES && isOneBytePerChar(text)) {
       writeShort(text.length());
-      reserve(text.length());
-      for (int i = 0; i < text.length(); i++) {
-        bytes[size++] = (byte) text.charAt(i);
-      }
+append(text.getBytes(UTF_8), 0, text.length());
       return;
     }
     ByteArrayOutputStream encoded = new ByteArrayOutputStream();
@@ -132,13 +131,6 @@ public class WireOutput {
   /** Does not copy if the capacity was exact. */
   public final byte[] toByteArray() {
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
-  }
-
-  private void writeBigEndian(long value, int length) {
-    reserve(length);
-    for (int shift = (length - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
-      bytes[size++] = (byte) (value >>> shift);
-    }
   }
 
   private void append(byte[] source, int offset, int length) {

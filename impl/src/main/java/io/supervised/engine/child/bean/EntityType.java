@@ -69,7 +69,15 @@ public record EntityType(String name) {
 
   /** The child name for a {@linkplain #isId valid} id. */
   public String childName(String id) {
-    StringBuilder child = new StringBuilder(prefix());
+    int plain = 0;
+    while (plain < id.length() && id.charAt(plain) >= ' ' && id.charAt(plain) <= '~') {
+      plain++;
+    }
+    return name + SEPARATOR + (plain == id.length() ? id : escaped(id));
+  }
+
+  private static String escaped(String id) {
+    StringBuilder child = new StringBuilder();
     id.codePoints().forEach(each -> {
       if (each == ESCAPE
           || Character.isISOControl(each)

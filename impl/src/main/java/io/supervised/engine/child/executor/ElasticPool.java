@@ -37,6 +37,9 @@ final class ElasticPool implements Executor {
   private final List<Runnable> flushes = new ArrayList<>(); // guarded by itself
   private final AtomicBoolean flushScheduled = new AtomicBoolean();
   private final Runnable wakeUp = this::requestSpare;
+ private final Runnable worker = this::work;
+ private final Runnable drain = this::drain;
+ private final Batch.Scope batch = this::defer;
   private volatile long lastTaken = System.nanoTime() - STALL_NANOS;
   private volatile boolean closed;
 
@@ -136,7 +139,7 @@ final class ElasticPool implements Executor {
       return true;
     }
     try {
-      threads.execute(this::work);
+      threads.execute(worker);
       return true;
     } catch (RuntimeException | Error noThread) {
       ChildLog.LOG.trace("no thread is available, tasks stay queued", noThread);
@@ -175,7 +178,7 @@ final class ElasticPool implements Executor {
   private void work() {
     // before the first poll, so that this worker sees every task whose submitter relied on it
     spares.decrementAndGet();
-    Batch.within(this::defer, this::drain);
+    Batch.within(batch, drain);
   }
 
   private void drain() {

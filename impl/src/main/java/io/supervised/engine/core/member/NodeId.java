@@ -1,5 +1,6 @@
 package io.supervised.engine.core.member;
 
+import org.jspecify.annotations.Nullable;
 import java.util.UUID;
 
 /** Identifies one incarnation of a node, independently of its address. */
@@ -24,6 +25,17 @@ public record NodeId(UUID incarnation) implements Comparable<NodeId> {
   public boolean succeeds(NodeId other) {
     return incarnation.getMostSignificantBits() == other.incarnation.getMostSignificantBits()
         && incarnation.getLeastSignificantBits() - other.incarnation.getLeastSignificantBits() > 0;
+  }
+
+  /** Each call compares several ids, and the generated method is slow until the JIT compiler has optimized it. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NodeId id && incarnation.equals(id.incarnation);
+  }
+
+  @Override
+  public int hashCode() {
+    return incarnation.hashCode();
   }
 
   @Override

@@ -225,7 +225,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
       send(notified, id, request(OBSERVE, id, topology, key, entry));
     }
     if (owners.contains(self)) {
-      apply(topology.id(), key, () -> entry, state, reply -> onReply(self, id, reply));
+      apply(topology.id(), key, entry, false, state, new Reply(self, id));
     } else if (notified.contains(self)) {
       notifyObservers(key, entry);
       onReply(self, id, CONFIRMED);
@@ -275,7 +275,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     long id = begin(topology, owners, List.of(), ended);
     send(owners, id, request(REMOVE, id, topology, key, versions));
     if (owners.contains(self)) {
-      applyRemoval(topology.id(), key, versions, reply -> onReply(self, id, reply));
+      applyRemoval(topology.id(), key, versions, new Reply(self, id));
     }
   }
 
@@ -410,49 +410,60 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
       long topology = in.readLong();
       String key = in.readUTF();
       byte[] content = in.readBytes();
-      IntConsumer reply = result -> reply(from, id, result);
+      Reply reply = new Reply(from, id);
       switch (kind) {
-        case WHOLE -> apply(topology, key, () -> content, null, reply);
-        case WITH_STATE -> apply(topology, key, () -> content, in.readBytes(), reply);
-        case DELTA -> apply(topology, key, () -> patched(key, content), null, reply);
+        case WHOLE -> apply(topology, key, content, false, null, reply);
+        case WITH_STATE -> apply(topology, key, content, false, in.readBytes(), reply);
+        case DELTA -> apply(topology, key, content, true, null, reply);
         case REMOVE -> applyRemoval(topology, key, content, reply);
         case OBSERVE -> {
           notifyObservers(key, content);
-          reply.accept(CONFIRMED);
+          reply.send(CONFIRMED);
         }
-        default -> reply.accept(REFUSED);
+        default -> reply.send(REFUSED);
       }
     } catch (IOException malformed) {
       RegistryLog.REPLICA_LOG.debugf(malformed, "malformed write from %s", from);
     }
   }
 
-  private byte[] patched(String key, byte[] delta) {
-    return BinaryDelta.apply(delta, requireNonNull(requireNonNull(replica).get(key)));
-  }
+  /** The reply to a request of this node or another one. As a task, it confirms the request. */
+  private final class Reply implements Runnable {
+    private final UUID to;
+    private final long id;
 
-  private void reply(UUID to, long id, int reply) {
-    WireOutput out = new WireOutput(1 + Long.BYTES);
-    out.writeByte(reply);
-    out.writeLong(id);
-    replies.computeIfAbsent(to, newQueue).send(out.toByteArray());
+    Reply(UUID to, long id) { this.to = to; this.id = id; }
+
+    @Override
+    public void run() { send(CONFIRMED); }
+
+    void send(int reply) {
+      if (to.equals(self)) {
+        onReply(self, id, reply);
+        return;
+      }
+      WireOutput out = new WireOutput(1 + Long.BYTES);
+      out.writeByte(reply);
+      out.writeLong(id);
+      replies.computeIfAbsent(to, newQueue).send(out.toByteArray());
+    }
   }
 
   private void apply(
       long topology,
       String key,
-      Supplier<byte[]> next,
+      byte[] content, boolean isDelta,
       byte @Nullable [] state,
-      IntConsumer reply) {
+      Reply reply) {
     Replica local = replica;
     byte[] entry;
     boolean present;
     try {
       if (local == null || !isCurrent(topology)) {
-        reply.accept(REFUSED);
+        reply.send(REFUSED);
         return;
       }
-      entry = next.get();
+      entry = isDelta ? BinaryDelta.apply(content, requireNonNull(local.get(key))) : content;
       String child = RegistryKey.childOf(key);
       int segment = local.segmentOf(child);
       if (!EntryCodec.hasLaterHolder(local.get(segment, child), entry)) {
@@ -465,14 +476,14 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
       }
     } catch (RuntimeException unusable) { // such as a delta for another base
       RegistryLog.REPLICA_LOG.debugf(unusable, "'%s' is not written directly", key);
-      reply.accept(REFUSED);
+      reply.send(REFUSED);
       return;
     }
     if (present && isCurrent(topology)) {
       notifyObservers(key, entry);
-      journal(local, key, entry, state, () -> reply.accept(CONFIRMED));
+      journal(local, key, entry, state, reply);
     } else {
-      reply.accept(REFUSED);
+      reply.send(REFUSED);
     }
   }
 
@@ -498,20 +509,20 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     }
   }
 
-  private void applyRemoval(long topology, String key, byte[] versions, IntConsumer reply) {
+  private void applyRemoval(long topology, String key, byte[] versions, Reply reply) {
     Replica local = replica;
     if (local == null || !isCurrent(topology)) {
-      reply.accept(REFUSED);
+      reply.send(REFUSED);
       return;
     }
     // a write that has intervened is compared in the next attempt
     Runnable done =
-        () -> reply.accept(local.get(key) == null && isCurrent(topology) ? CONFIRMED : REFUSED);
+        () -> reply.send(local.get(key) == null && isCurrent(topology) ? CONFIRMED : REFUSED);
     byte[] present = local.get(key);
     if (present == null) {
       done.run();
     } else if (EntryCodec.isNewer(present, versions)) {
-      reply.accept(SUPERSEDED);
+      reply.send(SUPERSEDED);
     } else {
       local.remove(key, present, done);
     }
