@@ -83,7 +83,7 @@ public final class ApplicationContexts implements Executor {
     Attempt<V> attempt = new Attempt<>(work);
     Runnable task = inherited(attempt);
     try {
-executor.execute(task);
+      executor.execute(task);
     } catch (RuntimeException notRunning) {
       // a server may refuse its contexts while it deploys or undeploys an application
       if (attempt.begun) {

@@ -369,9 +369,11 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
-      return guard == null ? route(method, arguments) : guarded(() -> route(method, arguments)); }
+      return guard == null ? route(method, arguments) : guarded(() -> route(method, arguments));
+    }
 
- private @Nullable Object route(Method method, @Nullable Object[] arguments) throws Throwable { return router(method).invoke(name, type(), method, arguments, within);
+    private @Nullable Object route(Method method, @Nullable Object[] arguments) throws Throwable {
+      return router(method).invoke(name, type(), method, arguments, within);
     }
 
     @Override

@@ -90,7 +90,9 @@ final class DeadlockDetector {
     }
 
     void end() {
-for (Object run : runs) { waits.remove(run, this); }
+      for (Object run : runs) {
+        waits.remove(run, this);
+      }
       if (unit != null) {
         waits.remove(number);
       }
@@ -103,7 +105,9 @@ for (Object run : runs) { waits.remove(run, this); }
   /** Registers that the code on this thread waits for a call, until the returned wait is ended. */
   Wait begin(PendingCall call, @Nullable UnitId unit) {
     Wait wait = new Wait(call, local.chains().runs(), unit);
-    for (Object run : wait.runs) { waits.put(run, wait); }
+    for (Object run : wait.runs) {
+      waits.put(run, wait);
+    }
     if (unit != null) {
       waits.put(wait.number, wait);
     }

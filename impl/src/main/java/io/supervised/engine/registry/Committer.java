@@ -4,7 +4,6 @@ import io.supervised.engine.core.member.GridView;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +137,9 @@ public final class Committer implements AutoCloseable {
 
   /** Tells the observers of a write. A holder calls this method itself only for a write that bypasses {@link #commit}. */
   public void announce(String key, ChildEntry entry) {
-    for (Observer observer : observers) { observer.begun(key, entry); }
+    for (Observer observer : observers) {
+      observer.begun(key, entry);
+    }
   }
 
   /** The number of attempts to write an entry through Infinispan so far. */
@@ -169,7 +170,8 @@ public final class Committer implements AutoCloseable {
     }
 
     void replicate() {
-      to.storage().replicateInGroup(() -> onSent(to.targets().owners().write(key, frame, this), this));
+      to.storage()
+          .replicateInGroup(() -> onSent(to.targets().owners().write(key, frame, this), this));
     }
 
     @Override
@@ -186,7 +188,9 @@ public final class Committer implements AutoCloseable {
         onReplies(confirmed);
         state.onReplies(confirmed);
       };
-      to.storage().replicateInGroup(() -> onSent(to.targets().owners().writeWithState(key, frame, state.frame, both), both));
+      to.storage()
+          .replicateInGroup(() ->
+              onSent(to.targets().owners().writeWithState(key, frame, state.frame, both), both));
     }
 
     private void onSent(boolean direct, CommitTargets.Outcome outcome) {

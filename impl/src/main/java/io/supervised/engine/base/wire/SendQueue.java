@@ -21,6 +21,9 @@ public final class SendQueue {
 
   private static final long MAX_BYTES = 8L << 20;
 
+  /** A message with this many frames is worth its cost, and shows that many threads are sending. */
+  private static final int SEVERAL_FRAMES = 3;
+
   private final FrameChannel channel;
   private final Executor blockingExecutor;
   private final UUID to;
@@ -28,6 +31,10 @@ public final class SendQueue {
   private final Runnable flush = this::flush;
   private volatile long bytes; // written under the lock, which a send may hold for long
   private boolean draining;
+  private boolean moreExpected;
+
+  /** The most frames in a recent message, less one for each message since. */
+  private volatile int recentFrames;
 
   /**
    * A queue to one process.
@@ -50,7 +57,8 @@ public final class SendQueue {
   }
 
   /** Passes on one frame in each run, so that a failure drops no later frame. */
-  private record PackedFrames(UUID from, ByteBuffer in, FrameChannel.Receiver receiver) implements Runnable {
+  private record PackedFrames(UUID from, ByteBuffer in, FrameChannel.Receiver receiver)
+      implements Runnable {
     @Override
     public void run() {
       int size = in.getInt();
@@ -58,7 +66,7 @@ public final class SendQueue {
       if (in.position(start + size).hasRemaining()) {
         Batch.runAtEnd(this);
       }
-      receiver.receive(from, in.array(), start, size);
+      receiver.receive(from, in.array(), in.arrayOffset() + start, size);
     }
   }
 
@@ -75,13 +83,13 @@ public final class SendQueue {
   /**
    * As {@link #send(byte[])}.
    *
-   * @param expectMore whether further frames are likely to follow at once. Outside of a {@link Batch}, another thread then sends the frame,
-   *     with those that arrive while it wakes up.
+   * @param expectMore whether further frames are likely to follow at once. Unless its {@link Batch} has several,
+   *     another thread then sends the frame, with those that arrive while it wakes up.
    */
   public synchronized boolean send(byte[] frame, boolean expectMore) {
     boolean later = draining || Batch.defer(flush);
-    boolean handOff = !later && expectMore;
-    if (!later && !handOff && frames.isEmpty() && !channel.isBehind(to, frame.length)) {
+    moreExpected = expectMore;
+    if (!later && !expectMore && frames.isEmpty() && !channel.isBehind(to, frame.length)) {
       return channel.sendAtOnce(to, frame);
     } else if (!channel.reaches(to)) {
       return false;
@@ -89,9 +97,7 @@ public final class SendQueue {
     frames.add(frame);
     bytes += frame.length;
     try {
-      if (handOff) {
-        beginDraining();
-      } else if (!later) {
+      if (!later) {
         flush();
       }
     } catch (Error noThread) {
@@ -103,7 +109,8 @@ public final class SendQueue {
 
   private synchronized void flush() {
     while (!draining && !frames.isEmpty()) {
-      if (channel.isBehind(to, (int) Math.min(bytes, Integer.MAX_VALUE / 2))) {
+      if ((moreExpected && frames.size() < SEVERAL_FRAMES)
+          || channel.isBehind(to, (int) Math.min(bytes, Integer.MAX_VALUE / 2))) {
         beginDraining();
       } else {
         // on failure the process is gone, and the frames are obsolete
@@ -122,7 +129,15 @@ public final class SendQueue {
     }
   }
 
+  /**
+   * The scheduler prefers a thread that has just woken up to those that are about to add frames, so this one gives
+   * way once. With few senders it does not, since only other work would get the processor.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // yielding affects only throughput
   private void drain() {
+    if (recentFrames >= SEVERAL_FRAMES) {
+      Thread.yield();
+    }
     for (byte[] next = nextToDrain(); next != null; next = nextToDrain()) {
       channel.send(to, next);
     }
@@ -143,6 +158,7 @@ public final class SendQueue {
       count++;
       size += Integer.BYTES + frame.length;
     }
+    recentFrames = Math.max(Math.min(count, 4 * SEVERAL_FRAMES), recentFrames - 1);
     if (count < 2) {
       bytes -= frames.element().length;
       return frames.remove();

@@ -76,7 +76,8 @@ public class WireInput {
   }
 
   public final long readLong() throws IOException {
-    int at = skip(Long.BYTES); return ((long) intAt(at) << Integer.SIZE) | Integer.toUnsignedLong(intAt(at + Integer.BYTES));
+    int at = skip(Long.BYTES);
+    return ((long) intAt(at) << Integer.SIZE) | Integer.toUnsignedLong(intAt(at + Integer.BYTES));
   }
 
   public final UUID readUuid() throws IOException {
@@ -151,9 +152,13 @@ public class WireInput {
     }
   }
 
-private int intAt(int at) { return (shortAt(at) << Short.SIZE) | shortAt(at + Short.BYTES); }
+  private int intAt(int at) {
+    return (shortAt(at) << Short.SIZE) | shortAt(at + Short.BYTES);
+  }
 
-private int shortAt(int at) { return ((bytes[at] & 0xFF) << Byte.SIZE) | (bytes[at + 1] & 0xFF); }
+  private int shortAt(int at) {
+    return ((bytes[at] & 0xFF) << Byte.SIZE) | (bytes[at + 1] & 0xFF);
+  }
 
   private int checked(int length) throws EOFException {
     if (length < 0 || length > remaining()) {

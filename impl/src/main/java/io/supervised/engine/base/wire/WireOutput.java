@@ -41,7 +41,7 @@ public class WireOutput {
 
   public final void writeByte(int value) {
     reserve(Byte.BYTES);
- bytes[size++] = (byte) value;
+    bytes[size++] = (byte) value;
   }
 
   public final void writeBoolean(boolean value) {
@@ -49,16 +49,23 @@ public class WireOutput {
   }
 
   public final void writeShort(int value) {
-    writeByte(value >>> 8); writeByte(value);
+    writeByte(value >>> 8);
+    writeByte(value);
   }
 
   /** Has no loop, which the JIT compiler would optimize again for each field of a frame. */
   public final void writeInt(int value) {
-    reserve(Integer.BYTES); bytes[size] = (byte) (value >>> 24); bytes[size + 1] = (byte) (value >>> 16); bytes[size + 2] = (byte) (value >>> 8); bytes[size + 3] = (byte) value; size += Integer.BYTES;
+    reserve(Integer.BYTES);
+    bytes[size] = (byte) (value >>> 24);
+    bytes[size + 1] = (byte) (value >>> 16);
+    bytes[size + 2] = (byte) (value >>> 8);
+    bytes[size + 3] = (byte) value;
+    size += Integer.BYTES;
   }
 
   public final void writeLong(long value) {
-    writeInt((int) (value >>> Integer.SIZE)); writeInt((int) value);
+    writeInt((int) (value >>> Integer.SIZE));
+    writeInt((int) value);
   }
 
   public final void writeUuid(UUID id) {
@@ -74,7 +81,7 @@ public class WireOutput {
   public final void writeUTF(String text) {
     if (text.length() <= MAX_UTF_BYTES && isOneBytePerChar(text)) {
       writeShort(text.length());
-append(text.getBytes(UTF_8), 0, text.length());
+      append(text.getBytes(UTF_8), 0, text.length());
       return;
     }
     ByteArrayOutputStream encoded = new ByteArrayOutputStream();

@@ -37,9 +37,9 @@ final class ElasticPool implements Executor {
   private final List<Runnable> flushes = new ArrayList<>(); // guarded by itself
   private final AtomicBoolean flushScheduled = new AtomicBoolean();
   private final Runnable wakeUp = this::requestSpare;
- private final Runnable worker = this::work;
- private final Runnable drain = this::drain;
- private final Batch.Scope batch = this::defer;
+  private final Runnable worker = this::work;
+  private final Runnable drain = this::drain;
+  private final Batch.Scope batch = this::defer;
   private volatile long lastTaken = System.nanoTime() - STALL_NANOS;
   private volatile boolean closed;
 

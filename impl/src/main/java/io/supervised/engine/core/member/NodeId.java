@@ -1,7 +1,7 @@
 package io.supervised.engine.core.member;
 
-import org.jspecify.annotations.Nullable;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Identifies one incarnation of a node, independently of its address. */
 public record NodeId(UUID incarnation) implements Comparable<NodeId> {

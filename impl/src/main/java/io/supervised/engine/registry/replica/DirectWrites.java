@@ -292,7 +292,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private void send(List<UUID> nodes, long id, byte[] frame) {
     for (UUID node : nodes) {
       SendQueue queue = node.equals(self) ? null : requests.computeIfAbsent(node, newQueue);
-      if (queue != null && (queue.isFull() || !queue.send(frame))) {
+      if (queue != null && (queue.isFull() || !queue.send(frame, inFlight.size() > 2))) {
         fail(id);
       }
     }
@@ -432,10 +432,15 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
     private final UUID to;
     private final long id;
 
-    Reply(UUID to, long id) { this.to = to; this.id = id; }
+    Reply(UUID to, long id) {
+      this.to = to;
+      this.id = id;
+    }
 
     @Override
-    public void run() { send(CONFIRMED); }
+    public void run() {
+      send(CONFIRMED);
+    }
 
     void send(int reply) {
       if (to.equals(self)) {
@@ -452,7 +457,8 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private void apply(
       long topology,
       String key,
-      byte[] content, boolean isDelta,
+      byte[] content,
+      boolean isDelta,
       byte @Nullable [] state,
       Reply reply) {
     Replica local = replica;

@@ -3,6 +3,7 @@ package io.supervised.engine.base.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.base.thread.Batch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ class SendQueueTest {
 
   private final List<Integer> sent = new ArrayList<>();
   private final Queue<Runnable> drains = new ArrayDeque<>();
+  private int messages;
   private boolean behind;
   private boolean outOfThreads;
   private final SendQueue queue = new SendQueue(new Channel(), this::execute, new UUID(0, 1));
@@ -22,6 +24,7 @@ class SendQueueTest {
 
     @Override
     public boolean send(UUID to, byte[] frame) {
+      messages++;
       SendQueue.unpack(
           to,
           frame,
@@ -52,6 +55,24 @@ class SendQueueTest {
   void a_frame_is_sent_immediately_if_the_peer_keeps_up() {
     assertThat(send(1)).isTrue();
     assertThat(sent).containsExactly(1);
+    assertThat(drains).isEmpty();
+  }
+
+  @Test
+  void small_batches_share_a_message_if_more_frames_are_expected() {
+    Batch.run(() -> queue.send(new byte[] {1}, true));
+    Batch.run(() -> queue.send(new byte[] {2}, true));
+    drains.remove().run();
+    assertThat(sent).containsExactly(1, 2);
+    assertThat(messages).isOne();
+  }
+
+  @Test
+  void a_batch_of_several_frames_needs_no_other_thread() {
+    Batch.run(() ->
+        List.of(1, 2, 3).forEach(each -> queue.send(new byte[] {each.byteValue()}, true)));
+    assertThat(sent).containsExactly(1, 2, 3);
+    assertThat(messages).isOne();
     assertThat(drains).isEmpty();
   }
 
