@@ -1,6 +1,8 @@
 package io.supervised.cdi;
 
 import io.supervised.ChildContext;
+import io.supervised.Entities;
+import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.inject.CreationContext;
@@ -11,12 +13,14 @@ import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ChildBoundSupervisor;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.codec.reflect.ClassLayout;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -53,7 +57,11 @@ final class ContainerInstances<T> implements InstanceFactory {
     this.contexts = contexts;
     this.calls = calls;
     this.eventFields = ChildBoundEvent.fieldsOf(type);
-    this.supervisorFields = ChildBoundSupervisor.fieldsOf(type);
+    this.supervisorFields = ClassLayout.declaredFields(type)
+        .filter(field -> field.getType() == Supervisor.class || field.getType() == Entities.class)
+        .filter(field -> !Modifier.isStatic(field.getModifiers()))
+        .toList();
+    supervisorFields.forEach(field -> field.setAccessible(true));
     this.requests = new RequestContexts(container);
     this.transactions = new AbandonedTransactions(container);
   }
@@ -64,7 +72,12 @@ final class ContainerInstances<T> implements InstanceFactory {
     T made = frames.creating(type, child, () -> inContexts(() -> bean.create(context)));
     Object real = RealInstance.of(made, type);
     ChildBoundEvent.bind(eventFields, real, child, frames);
-    ChildBoundSupervisor.bind(supervisorFields, real, child);
+    for (Field field : supervisorFields) {
+      Object injected = field.get(real);
+      if (injected != null) {
+        field.set(real, ChildBoundSupervisor.bind(injected, child));
+      }
+    }
     return new Instance() {
       @Override
       @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module

@@ -13,6 +13,7 @@ import io.supervised.cdi.definition.AnnotatedState;
 import io.supervised.cdi.definition.AnnotationWarnings;
 import io.supervised.cdi.definition.CalledMethods;
 import io.supervised.cdi.definition.Schedules;
+import io.supervised.cdi.definition.StateTypeCheck;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.hazard.CodeInspection;
 import io.supervised.cdi.inject.CreationContext;
@@ -29,11 +30,11 @@ import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
-import io.supervised.engine.codec.StateTypeCheck;
 import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.feature.unit.UnitRules;
@@ -267,7 +268,7 @@ final class Deployment {
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
       StateTypeCheck.warnings(CalledMethods.of(bean.type()), allowed, adapters)
           .forEach(doubt -> ExtensionLog.LOG.signatureInDoubt(type, doubt));
-      bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
+      timersThatKeepActive(bean).forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
       if (bean.state().isPresent()
           && TransactionalBeans.isTracked(requireNonNull(types.get(bean.type())).type())) {
         new CallModes(bean.type())
@@ -303,5 +304,14 @@ final class Deployment {
 
   List<String> problems() {
     return List.copyOf(problems);
+  }
+
+  /** The {@code @Every} methods that run so often that a child never counts as idle. */
+  private static List<String> timersThatKeepActive(SupervisedBean bean) {
+    return bean.policy().onDemand().flatMap(OnDemand::idleTimeout).stream()
+        .flatMap(idleTimeout ->
+            bean.timers().stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
+        .map(timed -> timed.method().getName())
+        .toList();
   }
 }

@@ -21,8 +21,7 @@ import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
-import io.supervised.engine.node.probe.NodeDeliveryProbe;
-import io.supervised.engine.node.probe.NodeTimerProbe;
+import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.BackupCluster;
@@ -328,12 +327,11 @@ class ArchivedEntitiesTest {
 
   private static void advance(ClusterSupervisor node, Duration ahead) {
     Clock clock = Clock.offset(Clock.systemUTC(), ahead);
-    NodeDeliveryProbe deliveries = DeliveryControl.probe(node).orElseThrow();
-    NodeTimerProbe timers = deliveries.timers();
-    timers.useClock(clock);
-    deliveries.useClock(clock);
-    timers.clockChanged();
-    deliveries.clockChanged();
+    NodeProbe probe = DeliveryControl.probe(node).orElseThrow();
+    probe.host().timerClock().setSource(clock);
+    probe.useClock(clock);
+    probe.timerClockChanged();
+    probe.clockChanged();
   }
 
   private void archive() {

@@ -51,7 +51,8 @@ final class AdminWiring {
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     NodeWiring parts = node.parts();
-    ClusterOperator operator = MaintenanceWiring.operator(parts);
+    ClusterOperator operator = new ClusterOperator(
+        MaintenanceWiring.localOperator(parts), parts.survey, parts.names, parts.lookup);
     Supplier<FormatReport> formats =
         () -> FormatReport.of(parts.formats, parts.loop.state().members());
     AdminContext context = new AdminContext(
@@ -65,7 +66,7 @@ final class AdminWiring {
         configuration.admin().configured(),
         formats,
         meters::lastBackup);
-    LockTable locks = MaintenanceWiring.locks(parts);
+    LockTable locks = new LockTable(parts);
     JobRoutes jobs = new JobRoutes(operator);
     EntityRoutes entities = new EntityRoutes(
         parts.directory, supervisor, plan.beans(), configuration.supervisors().keySet());
@@ -88,13 +89,7 @@ final class AdminWiring {
     new EntityQueryRoute(configuration, plan.beans(), parts.service(QueryRunner.class))
         .addTo(routes);
     LockRoutes.addTo(routes, locks);
-    int segments = configuration.cluster().segments();
-    LossRoute loss = new LossRoute(
-        configuration.cluster().store(),
-        () -> parts.registry.guard().lost(),
-        node::acceptLoss,
-        segments);
-    routes.post("/api/accept-loss", loss, "dry-run");
+    routes.post("/api/accept-loss", new LossRoute(node), "dry-run");
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(parts));
     return routes;
   }

@@ -5,14 +5,10 @@ import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.codec.reflect.ClassLayout;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,42 +16,19 @@ import org.jspecify.annotations.Nullable;
  * The {@link Supervisor} in a field of a child, or behind the {@link Entities} in one. It acts as that child also on a thread that continues an
  * asynchronous method. Otherwise a child that stops itself there would wait for its own call. Thread-safe.
  */
-public final class ChildBoundSupervisor implements InvocationHandler {
+public record ChildBoundSupervisor(Supervisor supervisor, LiveChild child)
+    implements InvocationHandler {
 
   private static final Set<String> STOPPING = Set.of("terminateChild", "restartChild", "move");
 
-  private final Supervisor supervisor;
-  private final LiveChild child;
-
-  private ChildBoundSupervisor(Supervisor supervisor, LiveChild child) {
-    this.supervisor = supervisor;
-    this.child = child;
-  }
-
-  /** The instance fields of a bean class that hold a {@link Supervisor} or {@link Entities}. */
-  public static List<Field> fieldsOf(Class<?> bean) {
-    List<Field> fields = ClassLayout.declaredFields(bean)
-        .filter(field -> field.getType() == Supervisor.class || field.getType() == Entities.class)
-        .filter(field -> !Modifier.isStatic(field.getModifiers()))
-        .toList();
-    fields.forEach(field -> field.setAccessible(true));
-    return fields;
-  }
-
-  /** Binds these fields of a new instance to its child. */
-  public static void bind(List<Field> fields, Object instance, ChildContext context)
-      throws IllegalAccessException {
+  /** Binds a {@link Supervisor} or {@link Entities} to a child, and returns any other value as it is. */
+  public static Object bind(Object value, ChildContext context) {
     if (!(context instanceof LiveChild child)) {
-      return;
+      return value;
+    } else if (value instanceof ScopedEntities<?> entities) {
+      return entities.through(bound(entities.supervisor(), child));
     }
-    for (Field field : fields) {
-      Object value = field.get(instance);
-      if (value instanceof ScopedEntities<?> entities) {
-        field.set(instance, entities.through(bound(entities.supervisor(), child)));
-      } else if (value instanceof Supervisor supervisor) {
-        field.set(instance, bound(supervisor, child));
-      }
-    }
+    return value instanceof Supervisor supervisor ? bound(supervisor, child) : value;
   }
 
   private static Supervisor bound(Supervisor supervisor, LiveChild child) {

@@ -3,13 +3,13 @@ package io.supervised.engine;
 import io.supervised.Supervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.probe.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeProbe;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gives the test kit access to a supervisor's beans, {@link NodeDeliveryProbe} and {@code NodeTimerProbe}. */
+/** Gives the test kit access to a supervisor's beans and its {@link NodeProbe}. */
 public final class DeliveryControl {
 
   private DeliveryControl() {}
@@ -19,7 +19,7 @@ public final class DeliveryControl {
       ClusterSupervisor supervisor, InstantSource deliveries, InstantSource timers) {
     supervisor.slot.beforeJoin(node -> {
       node.probe().useClock(deliveries);
-      node.probe().timers().useClock(timers);
+      node.parts().host.timerClock().setSource(timers);
     });
   }
 
@@ -34,7 +34,7 @@ public final class DeliveryControl {
   }
 
   /** Empty unless the node is running. */
-  public static Optional<NodeDeliveryProbe> probe(ClusterSupervisor supervisor) {
+  public static Optional<NodeProbe> probe(ClusterSupervisor supervisor) {
     return node(supervisor).map(Node::probe);
   }
 

@@ -1,9 +1,7 @@
 package io.supervised.engine;
 
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.probe.NodeFaults;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Injects failures into a node, for tests that run several nodes in one JVM. The node does not recover from any of them. */
@@ -38,18 +36,6 @@ public final class FaultInjection {
   /** Partitions the node and freezes its clock, so that it considers its lease valid whatever the others do meanwhile. */
   public static void pause(ClusterSupervisor supervisor) {
     faults(supervisor).ifPresent(NodeFaults::pause);
-  }
-
-  /** Drops the passivated children that a database has had for the given time from the data grid, sooner than the node would. Not a failure. */
-  public static void evictFromGrid(ClusterSupervisor supervisor, Duration age) {
-    Optional<NodeWiring> running = supervisor.slot.current().map(Node::parts);
-    running.ifPresent(node -> node.segments.maintenance().evictFromGrid(age));
-  }
-
-  /** The number of passivated children that the data grid has evicted from the heap, but still holds. */
-  public static long passivatedInGrid(ClusterSupervisor supervisor) {
-    NodeWiring node = supervisor.slot.current().orElseThrow().parts();
-    return node.registry.listings().forEachResident((key, entry) -> {});
   }
 
   private static Optional<NodeFaults> faults(ClusterSupervisor supervisor) {

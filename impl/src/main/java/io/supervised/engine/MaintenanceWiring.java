@@ -3,7 +3,6 @@ package io.supervised.engine;
 import io.supervised.engine.admin.FormatRiseLog;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterRestore;
-import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.OperatorEndpoint;
@@ -15,7 +14,7 @@ import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.segment.hosting.RestorePause;
 import java.util.function.BooleanSupplier;
 
-/** Connects backups, the view of locks and operators' requests to a running node. */
+/** Connects backups and operators' requests to a running node. */
 final class MaintenanceWiring {
 
   private MaintenanceWiring() {}
@@ -56,22 +55,10 @@ final class MaintenanceWiring {
         parts.survey);
   }
 
-  static LockTable locks(NodeWiring parts) {
-    return new LockTable(
-        parts,
-        parts.names.beans().stream()
-            .filter(bean -> bean.name().equals(LockTable.BEAN))
-            .findFirst());
-  }
-
-  private static LocalOperator localOperator(NodeWiring parts) {
+  static LocalOperator localOperator(NodeWiring parts) {
     int maxBytes = parts.configuration.calls().maxBytes();
     WriteRecorder recorder = new WriteRecorder(
         parts.registry.committer(), parts.segments, parts.loop::stateNow, maxBytes);
     return new LocalOperator(parts, parts.configuration.cluster().store(), recorder);
-  }
-
-  static ClusterOperator operator(NodeWiring parts) {
-    return new ClusterOperator(localOperator(parts), parts.survey, parts.names, parts.lookup);
   }
 }

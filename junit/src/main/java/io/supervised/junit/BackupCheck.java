@@ -3,6 +3,7 @@ package io.supervised.junit;
 import io.supervised.Child;
 import io.supervised.SerializationException;
 import io.supervised.Supervised;
+import io.supervised.cdi.definition.AdapterCheck;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
 import io.supervised.engine.base.stub.BeanAnnotations;
@@ -77,7 +78,12 @@ public final class BackupCheck {
    */
   public record Result(long states, Set<String> unknownFields, Set<String> guessedClasses) {
 
-    /** A result without guessed classes. */
+    /**
+     * A result without guessed classes.
+     *
+     * @param states the number of states that were loaded
+     * @param unknownFields the stored fields that the classes lack
+     */
     public Result(long states, Set<String> unknownFields) {
       this(states, unknownFields, Set.of());
     }
@@ -94,12 +100,22 @@ public final class BackupCheck {
     this.ignored = ignored;
   }
 
-  /** Returns a check for the application's {@code @Supervised} classes. */
+  /**
+   * Returns a check for the application's {@code @Supervised} classes.
+   *
+   * @param beans the classes of the supervised beans
+   * @return the check
+   */
   public static BackupCheck of(Class<?>... beans) {
     return new BackupCheck(List.of(beans), List.of(), List.of(), List.of());
   }
 
-  /** Returns this check with the patterns of {@code supervised.serialization.allow}. */
+  /**
+   * Returns this check with the patterns of {@code supervised.serialization.allow}.
+   *
+   * @param patterns the allowed classes or packages
+   * @return a check that allows them
+   */
   public BackupCheck allowing(String... patterns) {
     return new BackupCheck(types, List.of(patterns), ignored, adapters);
   }
@@ -107,19 +123,26 @@ public final class BackupCheck {
   /**
    * Returns this check with the application's value adapters. The built-in ones always apply.
    *
+   * @param instances the application's adapters
+   * @return a check that uses them
    * @throws IllegalArgumentException if these adapters would fail a deployment
    */
   public BackupCheck adapting(ValueAdapter<?, ?>... instances) {
     List<AdapterDefinition> definitions =
         Stream.of(instances).map(AdapterRules::define).toList();
-    List<String> errors = AdapterRules.definitionErrors(definitions);
+    List<String> errors = AdapterCheck.definitionErrors(definitions);
     if (!errors.isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", errors));
     }
     return new BackupCheck(types, allowed, ignored, definitions);
   }
 
-  /** Returns this check without the children of the beans with these names, and without the messages to them. */
+  /**
+   * Returns this check without the children of the beans with these names, and without the messages to them.
+   *
+   * @param beans the names of the beans
+   * @return a check that skips them
+   */
   public BackupCheck ignoring(String... beans) {
     return new BackupCheck(types, allowed, List.of(beans), adapters);
   }
@@ -128,6 +151,8 @@ public final class BackupCheck {
    * Loads each state, reminder, outgoing message and stored result of a backup, including those that an open unit of
    * work would commit.
    *
+   * @param backup the backup file
+   * @return what was loaded
    * @throws AssertionError if one of them does not fit or no bean claims it; names the first 20 children with field path and types.
    *     Also if the file lacks pages with keys, receipts, reminders or messages; names all such children
    * @throws IllegalArgumentException if the file is no complete backup, or a class is no valid supervised bean

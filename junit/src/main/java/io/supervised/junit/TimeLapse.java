@@ -5,9 +5,8 @@ import io.supervised.engine.call.broadcast.EventTraffic;
 import io.supervised.engine.feature.watch.WatchTraffic;
 import io.supervised.engine.feature.watch.Watches;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.probe.NodeDeliveryProbe;
-import io.supervised.engine.node.probe.NodeDeliveryProbe.Progress;
-import io.supervised.engine.node.probe.NodeTimerProbe;
+import io.supervised.engine.node.probe.NodeProbe;
+import io.supervised.engine.node.probe.NodeProbe.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -47,8 +46,33 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
     boolean isIdle() {
       return deliveries.stream().allMatch(Progress::isIdle)
           && busyChildren().isEmpty()
-          && EventTraffic.isIdle(events)
-          && WatchTraffic.isIdle(watches);
+          && busyObservers().isEmpty()
+          && haveEventsArrived()
+          && watches.stream().allMatch(node -> node.submitted() == node.ended())
+          && outdatedWatches().isEmpty();
+    }
+
+    List<String> busyObservers() {
+      return events.stream().flatMap(node -> node.busy().stream()).distinct().toList();
+    }
+
+    private boolean haveEventsArrived() {
+      return events.stream()
+          .flatMap(sender -> sender.sent().entrySet().stream())
+          .allMatch(stream -> events.stream()
+              .anyMatch(
+                  node -> node.received().getOrDefault(stream.getKey(), 0L) >= stream.getValue()));
+    }
+
+    /** The children whose watchers may not have seen their present state. */
+    List<String> outdatedWatches() {
+      return watches.stream()
+          .flatMap(node -> node.open().entrySet().stream())
+          .filter(
+              open -> watches.stream().noneMatch(node -> node.current().contains(open.getKey())))
+          .map(Map.Entry::getValue)
+          .distinct()
+          .toList();
     }
 
     Stream<Duration> waits(Instant now) {
@@ -95,9 +119,9 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
   }
 
   private Scan awaitIdle() {
-    timers().forEach(NodeTimerProbe::clockChanged);
+    probes().forEach(NodeProbe::timerClockChanged);
     watches().forEach(Watches::clockChanged);
-    probes().forEach(NodeDeliveryProbe::clockChanged);
+    probes().forEach(NodeProbe::clockChanged);
     long since = System.nanoTime();
     for (long pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
       Scan scan = scan();
@@ -107,9 +131,9 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
         throw new AssertionError("The work that is due at " + clock.instant()
             + " has not ended after " + PATIENCE + ". Check the children " + scan.busyChildren()
             + ", any that are starting or stopping, the event observers "
-            + EventTraffic.busy(scan.events()).toList()
+            + scan.busyObservers()
             + ", the subscribers of "
-            + WatchTraffic.busy(scan.watches()).distinct().toList()
+            + scan.outdatedWatches()
             + ", and the actions that depend on a wait");
       }
       LockSupport.parkNanos(pause);
@@ -119,21 +143,17 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
   private Scan scan() {
     return new Scan(
         deliveries(),
-        Stream.concat(timers().map(NodeTimerProbe::waits), watches().map(Watches::timeouts))
+        Stream.concat(probes().map(NodeProbe::waits), watches().map(Watches::timeouts))
             .toList(),
-        probes().map(NodeDeliveryProbe::events).toList(),
+        nodes.get().map(node -> node.parts().broadcaster.traffic()).toList(),
         watches().map(Watches::traffic).toList());
   }
 
   private List<Progress> deliveries() {
-    return probes().map(NodeDeliveryProbe::scan).toList();
+    return probes().map(NodeProbe::scan).toList();
   }
 
-  private Stream<NodeTimerProbe> timers() {
-    return probes().map(NodeDeliveryProbe::timers);
-  }
-
-  private Stream<NodeDeliveryProbe> probes() {
+  private Stream<NodeProbe> probes() {
     return nodes.get().map(Node::probe);
   }
 

@@ -79,7 +79,7 @@ public final class AdapterBeans {
         }
       }
     });
-    problems.addAll(AdapterRules.definitionErrors(definitions));
+    problems.addAll(AdapterCheck.definitionErrors(definitions));
     return problems;
   }
 

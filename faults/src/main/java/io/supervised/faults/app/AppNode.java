@@ -2,7 +2,8 @@ package io.supervised.faults.app;
 
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
+import io.supervised.engine.DeliveryControl;
+import io.supervised.engine.node.NodeWiring;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.BufferedReader;
@@ -68,8 +69,7 @@ public final class AppNode {
     if (System.getProperty(GRID_RETENTION) != null) {
       Duration retention = Duration.parse(System.getProperty(GRID_RETENTION));
       var unused = Executors.newSingleThreadScheduledExecutor()
-          .scheduleWithFixedDelay(
-              () -> FaultInjection.evictFromGrid(node, retention), 1, 1, TimeUnit.SECONDS);
+          .scheduleWithFixedDelay(() -> evictFromGrid(node, retention), 1, 1, TimeUnit.SECONDS);
     }
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -92,8 +92,7 @@ public final class AppNode {
 
   private static String archived(ClusterSupervisor node) {
     try {
-      return String.valueOf(
-          Math.max(0, node.countPassivatedChildren() - FaultInjection.passivatedInGrid(node)));
+      return String.valueOf(Math.max(0, node.countPassivatedChildren() - passivatedInGrid(node)));
     } catch (RuntimeException recovering) {
       return "an unknown number of";
     }
@@ -107,5 +106,17 @@ public final class AppNode {
   private static void report(Exception failure) {
     failure.printStackTrace(System.err);
     System.out.println(FAILURE + failure.toString().replace('\n', ' '));
+  }
+
+  /** Drops the passivated children that the database has had for this time, sooner than the node would. */
+  private static void evictFromGrid(ClusterSupervisor supervisor, Duration age) {
+    DeliveryControl.node(supervisor)
+        .ifPresent(node -> node.parts().segments.maintenance().evictFromGrid(age));
+  }
+
+  /** The number of passivated children that the data grid has evicted from the heap, but still holds. */
+  private static long passivatedInGrid(ClusterSupervisor supervisor) {
+    NodeWiring node = DeliveryControl.node(supervisor).orElseThrow().parts();
+    return node.registry.listings().forEachResident((key, entry) -> {});
   }
 }

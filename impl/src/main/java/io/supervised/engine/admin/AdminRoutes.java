@@ -9,8 +9,11 @@ import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.node.event.NodeHealth;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,7 +84,7 @@ public final class AdminRoutes {
       routes.post(child + "/terminate", request -> terminate(supervisor, request), "name");
       routes.post(child + "/move", request -> move(supervisor, request), "name", "node");
     }
-    routes.post("/api/drain", new DrainRoute(supervisor), "wait");
+    routes.post("/api/drain", request -> drain(supervisor, request), "wait");
     routes.post("/api/resume", request -> {
       supervisor.resume();
       return Response.DONE;
@@ -89,6 +92,19 @@ public final class AdminRoutes {
     routes.post(
         "/api/rebalance", request -> Response.of(AdminReports.moves(supervisor.rebalance())));
     return routes;
+  }
+
+  /** Starts to drain the local node, and waits for the end for as long as the parameter {@code wait} allows. */
+  private static Response drain(Supervisor supervisor, Request request) {
+    String text = request.optional("wait").orElse("0s");
+    Duration wait = Durations.tryParse(text)
+        .filter(given -> !given.isNegative() && given.compareTo(Duration.ofDays(1)) <= 0)
+        .orElseThrow(
+            () -> AdminLog.LOG.invalid("wait", text, "a duration of up to 24h, such as 30s"));
+    record Result(boolean done, String node) {}
+    boolean done =
+        Waits.within(wait, supervisor.drain().thenApply(drained -> true)).orElse(false);
+    return Response.of(new Result(done, supervisor.localNode().name()));
   }
 
   private static Response restart(Supervisor supervisor, Request request) {

@@ -1,7 +1,6 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
@@ -22,17 +21,17 @@ import java.util.TreeMap;
 public record DeliveryRoutes(ClusterOperator cluster, int segments) {
 
   public void addTo(AdminRouteTable routes) {
-    routes.get("/api/parked", Permission.READ, this::parked);
+    routes.report("/api/parked", this::parked);
     routes.post("/api/parked/retry", request -> sweep(request, false), "child", "bean", "all");
     routes.post("/api/parked/discard", request -> sweep(request, true), "child", "bean", "all");
     for (String child : AdminRoutes.CHILD_PATHS) {
-      routes.get(child + "/deliveries", Permission.READ, this::list);
+      routes.report(child + "/deliveries", this::list);
       routes.post(child + "/retry", request -> change(request, false), "name", "id");
       routes.post(child + "/discard", request -> change(request, true), "name", "id");
     }
   }
 
-  private Response parked(Request request) {
+  private Record parked(Request request) {
     int limit = request.limit();
     Map<String, Map<String, Integer>> answers = cluster.survey(node -> node.parked(limit + 1));
     Map<String, Integer> children = new TreeMap<>();
@@ -43,7 +42,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
         .limit(limit)
         .map(child -> new Row(child.getKey(), child.getValue()))
         .toList();
-    return Response.of(new Report(cluster.silent(answers), rows, children.size() > limit));
+    return new Report(cluster.silent(answers), rows, children.size() > limit);
   }
 
   /** The selection is explicit, so that a missing or empty name cannot discard the deliveries of all children. */
@@ -59,14 +58,14 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
     return Response.of(result);
   }
 
-  private Response list(Request request) {
+  private Record list(Request request) {
     String child = request.required("name");
     int limit = request.limit();
     DeliveryList list =
         cluster.askHolder(child, (node, segment) -> node.deliveries(segment, child, limit));
     record Report(int total, int parked, List<Delivery> deliveries) {}
     List<Delivery> rows = list.first().stream().map(DeliveryRoutes::row).toList();
-    return Response.of(new Report(list.total(), list.parked(), rows));
+    return new Report(list.total(), list.parked(), rows);
   }
 
   /** {@code due} and {@code period} are empty strings if they do not apply. */

@@ -2,7 +2,6 @@ package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Fields.Inline;
-import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.operator.ClusterOperator;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record JobRoutes(ClusterOperator cluster) {
 
   public void addTo(AdminRouteTable routes) {
-    routes.get("/api/jobs", Permission.READ, this::list);
+    routes.report("/api/jobs", this::list);
     AdminRoutes.CHILD_PATHS.forEach(
         child -> routes.post(child + "/run", this::run, "name", "method"));
   }
@@ -29,14 +28,14 @@ public record JobRoutes(ClusterOperator cluster) {
     return rows(cluster.survey(node -> node.jobsOf(child)));
   }
 
-  private Response list(Request request) {
+  private Record list(Request request) {
     int limit = request.limit();
     String name = request.optional("name").orElse("");
     Map<String, List<JobStatus>> answers = cluster.survey(node -> node.jobs(name, limit + 1));
     List<Job> rows = rows(answers);
     record Report(List<String> silentNodes, List<Job> jobs, boolean more) {}
-    return Response.of(new Report(
-        cluster.silent(answers), rows.stream().limit(limit).toList(), rows.size() > limit));
+    return new Report(
+        cluster.silent(answers), rows.stream().limit(limit).toList(), rows.size() > limit);
   }
 
   private static List<Job> rows(Map<String, List<JobStatus>> answers) {

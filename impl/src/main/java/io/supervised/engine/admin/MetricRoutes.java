@@ -6,9 +6,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import io.supervised.engine.admin.TrafficReport.Calls;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Fields.Inline;
-import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
-import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.child.metrics.ClusterHistory;
 import io.supervised.engine.metrics.CallSample;
@@ -38,12 +36,12 @@ public record MetricRoutes(
     ClusterHistory samples) {
 
   public void addTo(AdminRouteTable routes) {
-    routes.get("/api/nodes", Permission.READ, request -> nodes());
-    routes.get("/api/methods", Permission.READ, this::methods);
-    routes.get("/api/history", Permission.READ, request -> history());
+    routes.report("/api/nodes", request -> nodes());
+    routes.report("/api/methods", this::methods);
+    routes.report("/api/history", request -> history());
   }
 
-  private Response nodes() {
+  private Record nodes() {
     Map<String, NodeFacts> answers = cluster.survey(NodeOperator::facts);
     record Member(
         String node,
@@ -78,8 +76,7 @@ public record MetricRoutes(
         .map(node -> new Missing(node.name(), node.address(), node.since().truncatedTo(SECONDS)))
         .toList();
     List<Release> running = List.copyOf(releases.values());
-    return Response.of(
-        new Report(cluster.silent(answers), levels.level(), members, running, absent, stores()));
+    return new Report(cluster.silent(answers), levels.level(), members, running, absent, stores());
   }
 
   private record Store(
@@ -104,7 +101,7 @@ public record MetricRoutes(
     return rows;
   }
 
-  private Response methods(Request request) {
+  private Record methods(Request request) {
     int limit = request.limit();
     Map<String, List<MethodCalls>> answers = metrics(NodeOperator::methods);
     Map<List<String>, LatencyHistogram> sums = new LinkedHashMap<>();
@@ -121,17 +118,17 @@ public record MetricRoutes(
         .limit(limit)
         .map(sum -> new Row(sum.getKey().get(0), sum.getKey().get(1), Calls.of(sum.getValue())))
         .toList();
-    return Response.of(new Report(cluster.silent(answers), rows));
+    return new Report(cluster.silent(answers), rows);
   }
 
-  private Response history() {
+  private Record history() {
     long asked = System.nanoTime();
     Instant now = Instant.now();
     Map<String, List<CallSample>> answers = metrics(NodeOperator::history);
     record Report(List<String> silentNodes, List<Point> points) {}
     List<Point> points =
         samples.merge(answers, asked).stream().map(point -> row(point, now)).toList();
-    return Response.of(new Report(cluster.silent(answers), points));
+    return new Report(cluster.silent(answers), points);
   }
 
   private record Point(

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
@@ -20,7 +19,7 @@ import java.util.List;
 public record UnitRoutes(ClusterUnits units) {
 
   public void addTo(AdminRouteTable routes) {
-    routes.get("/api/units", Permission.READ, this::list);
+    routes.report("/api/units", this::list);
     routes.post(
         "/api/units/{unit}/commit", request -> force(request, true), "confirm", "unverified");
     routes.post(
@@ -30,17 +29,17 @@ public record UnitRoutes(ClusterUnits units) {
   private record Row(
       String unit, String status, String coordinator, List<String> waitingFor, long seconds) {}
 
-  private Response list(Request request) {
+  private Record list(Request request) {
     int limit = request.limit();
     ClusterUnits.Listing listing = units.list(request.optional("unit").orElse(""));
     Collection<List<OpenUnit>> byUnit = listing.open().stream()
         .collect(groupingBy(OpenUnit::id, LinkedHashMap::new, toList()))
         .values();
     record Report(List<String> silentNodes, int open, List<Row> units) {}
-    return Response.of(new Report(
+    return new Report(
         listing.silentNodes(),
         byUnit.size(),
-        byUnit.stream().limit(limit).map(UnitRoutes::row).toList()));
+        byUnit.stream().limit(limit).map(UnitRoutes::row).toList());
   }
 
   private static Row row(List<OpenUnit> atEntities) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.DeliveryRules;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +33,8 @@ public final class ChildProblems {
   /** How long a failure to read the store is listed. No attempt follows once the callers have given up, so no success would end it. */
   private static final Duration STORE_RETENTION = Duration.ofSeconds(5);
 
-  private final Map<String, Failure> starts = new LinkedHashMap<>();
-  private final Map<String, Failure> runs = new LinkedHashMap<>();
+  private final Map<String, Failure> starts = new BoundedMap<>(CAPACITY);
+  private final Map<String, Failure> runs = new BoundedMap<>(CAPACITY);
   private volatile RunFailureListener runFailures = (child, method, cause) -> {};
 
   private final Supplier<List<Problem>> ofDeliveries;
@@ -120,9 +120,6 @@ public final class ChildProblems {
       Instant since = before == null ? Instant.now() : before.since();
       failures.put(
           key, new Failure(child, source, text, onDemand, ofStore, since, System.nanoTime()));
-      if (failures.size() > CAPACITY) {
-        failures.remove(failures.keySet().iterator().next());
-      }
     }
   }
 

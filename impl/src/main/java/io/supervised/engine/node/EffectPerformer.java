@@ -17,18 +17,12 @@ import io.supervised.engine.node.event.SupervisorEvent.Leased;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.LeaseGate;
 import io.supervised.event.DuplicateEvent;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Performs the effects that the core has decided: sends, starts, stops and notifications. Runs on the event loop, so it never blocks. */
 record EffectPerformer(
     NodeWiring parts, LeaseGate gate, EventDispatcher events, MembershipEffects membership)
     implements Consumer<Effect> {
-
-  /** Completes when the node is admitted for the first time, or refused. */
-  CompletableFuture<Void> joined() {
-    return membership.joined;
-  }
 
   @Override
   public void accept(Effect effect) {

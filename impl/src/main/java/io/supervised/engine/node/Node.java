@@ -19,8 +19,8 @@ import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.loop.NodeClock;
-import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import io.supervised.engine.node.probe.NodeFaults;
+import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.node.recovery.RestartMarks;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
 import io.supervised.engine.node.schedule.TaskTimer;
@@ -139,7 +139,7 @@ public final class Node {
     return parts.currentChild.get().map(child -> new CurrentActivation(child, parts));
   }
 
-  public NodeDeliveryProbe probe() {
+  public NodeProbe probe() {
     return parts.probe;
   }
 
@@ -204,7 +204,7 @@ public final class Node {
     parts.connections.network().open();
     parts.tieBreaker.startChecks();
     progress.begin("waiting to become a member");
-    joining.await(parts.effects.joined());
+    joining.await(parts.effects.membership().joined);
     progress.begin("checking that the members share its databases and its data grid");
     joining.proveDatabasesToMembers(parts.connections.proof());
     joining.awaitMembersInGrid();

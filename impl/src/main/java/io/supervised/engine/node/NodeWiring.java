@@ -46,9 +46,8 @@ import io.supervised.engine.node.loop.NodeClock;
 import io.supervised.engine.node.loop.TieBreakerClient;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.node.probe.NodeDeliveryProbe;
 import io.supervised.engine.node.probe.NodeFaults;
-import io.supervised.engine.node.probe.NodeTimerProbe;
+import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
 import io.supervised.engine.node.schedule.NodeLifecycle;
@@ -147,7 +146,7 @@ public final class NodeWiring {
   final NodeMonitor monitor;
   final EffectPerformer effects;
   final RegistryStartup registryStartup;
-  final NodeDeliveryProbe probe;
+  final NodeProbe probe;
   final NodeFaults faults;
 
   /** Receive each state of the protocol, on the event loop. */
@@ -264,9 +263,8 @@ public final class NodeWiring {
 
     // placement
     this.placement = new PlacementFeed(segmentCount, configuration.placement(), loop::post);
-    this.explainer = new PlacementExplainer(
-        loop::state, names, directory, routeHistory, configuration.placement());
-    this.planner = new RebalancePlanner(loop::state, directory, pinnedBeans());
+    this.explainer = new PlacementExplainer(directory, routeHistory, configuration.placement());
+    this.planner = new RebalancePlanner(directory);
     this.drain = new NodeDrain(name, loop, timer, threads.callbacks(), host);
     lifecycle.onStop(Stage.CALLS, drain::close);
     lifecycle.onStop(Stage.SEGMENTS, handoffs::close);
@@ -322,8 +320,7 @@ public final class NodeWiring {
     host.deliveries().lookUpIn(new ReceiverDirectory(names.beans(), directory, lookup, localName));
     host.deliveries().deliverEventsTo(plan.subscriptions().durable());
     host.deliveries().observerTurns().askOtherNodes(survey::mayBeObserving);
-    StrandedMessages stranded =
-        new StrandedMessages(loop::state, names, registry, threads.internalCallbacks());
+    StrandedMessages stranded = new StrandedMessages(loop::state, names, registry);
     host.deliveries().includeStranded(stranded::problem);
     lifecycle.everyBlocking(StrandedMessages.INTERVAL, stranded::check);
 
@@ -351,11 +348,7 @@ public final class NodeWiring {
         events::release);
 
     // tests
-    this.probe = new NodeDeliveryProbe(
-        host.deliveries(),
-        broadcaster,
-        registry,
-        new NodeTimerProbe(host, registry, onDemand, wakeup, calls));
+    this.probe = new NodeProbe(host, registry, onDemand, wakeup, calls);
     this.faults = new NodeFaults(connections.network(), cluster, clock, gate, events, host);
   }
 
@@ -453,13 +446,6 @@ public final class NodeWiring {
   private Child<?> child(ChildSpec<?> spec) {
     Reference reference = new Reference(spec.name(), spec.type().getName(), false, null);
     return (Child<?>) requireNonNull(plan.references().resolve(reference), "a type of this node");
-  }
-
-  private Set<String> pinnedBeans() {
-    return plan.beans().stream()
-        .filter(bean -> !bean.policy().rebalance().allowed())
-        .map(SupervisedBean::name)
-        .collect(Collectors.toSet());
   }
 
   private OperationContext operations() {

@@ -42,9 +42,8 @@ record RolloutWiring(NodeWiring node) {
           .forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
     });
 
-    UnclaimedStates unclaimed =
-        new UnclaimedStates(node.loop::state, node.registry, node.names::homeOf);
-    node.lifecycle.everyBlocking(UnclaimedStates.INTERVAL, () -> unclaimed.check(internal));
+    UnclaimedStates unclaimed = new UnclaimedStates(node.loop::state, node.lookup);
+    node.lifecycle.everyBlocking(UnclaimedStates.INTERVAL, unclaimed::check);
     node.lifecycle.reports(unclaimed::problems);
   }
 }

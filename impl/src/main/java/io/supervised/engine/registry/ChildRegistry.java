@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.codec.NewerStateException;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -126,6 +128,12 @@ public final class ChildRegistry implements AutoCloseable {
   public Optional<ChildEntry> readState(String key, Consistency consistency) {
     String stateKey = RegistryKey.stateOf(key);
     return readFrame(stateKey, consistency).map(frame -> decodeState(stateKey, frame));
+  }
+
+  /** The acknowledged state and ledger of one start of a child, or {@link Snapshot#NONE}. */
+  public Snapshot readRecord(String key, UUID startId) {
+    Optional<ChildEntry> state = readState(key, Consistency.ACKNOWLEDGED);
+    return state.map(saved -> saved.stateOf(startId)).orElse(Snapshot.NONE);
   }
 
   /** Finds a name in whichever segment it was placed. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.supervised.engine.DeliveryControl;
-import io.supervised.engine.node.probe.NodeDeliveryProbe;
+import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.faults.combination.bank.Account;
 import io.supervised.faults.combination.bank.Bank;
 import io.supervised.faults.combination.bank.Transfer;
@@ -107,8 +107,8 @@ public record Audit(Plan plan, Cluster cluster, boolean restored) {
   private void awaitDeliveries() {
     long distant = Instant.now().plus(Duration.ofHours(1)).toEpochMilli();
     patiently("the end of all deliveries").untilAsserted(() -> {
-      List<NodeDeliveryProbe.Progress> scans = scan();
-      for (NodeDeliveryProbe.Progress scan : scans) {
+      List<NodeProbe.Progress> scans = scan();
+      for (NodeProbe.Progress scan : scans) {
         assertThat(scan.due()).as("the children with a due delivery").isEmpty();
         assertThat(scan.locallyIdle()).as("idle").isTrue();
         assertThat(scan.nextDue()).as("the next delivery").isGreaterThan(distant);
@@ -117,7 +117,7 @@ public record Audit(Plan plan, Cluster cluster, boolean restored) {
     });
   }
 
-  private List<NodeDeliveryProbe.Progress> scan() {
+  private List<NodeProbe.Progress> scan() {
     return cluster.servers().stream()
         .map(server -> DeliveryControl.probe(server.supervisor()).orElseThrow().scan())
         .toList();

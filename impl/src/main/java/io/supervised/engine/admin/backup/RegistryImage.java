@@ -9,6 +9,7 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.TombstoneHorizon;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -102,24 +103,16 @@ final class RegistryImage implements AutoCloseable {
     try {
       loadEntries(buffers[part].toByteArray());
       for (long block = lastBlocks[part]; file != null && block != NO_BLOCK; ) {
-        ByteBuffer header = readFully(file.position(block), HEADER);
-        block = header.getLong(0);
-        loadEntries(readFully(file, header.getInt(Long.BYTES)).array());
+        DataInputStream in = new DataInputStream(Channels.newInputStream(file.position(block)));
+        block = in.readLong();
+        byte[] content = new byte[in.readInt()];
+        in.readFully(content);
+        loadEntries(content);
       }
     } catch (IOException failed) {
       throw notBuffered(failed);
     }
     return loaded.keySet().stream().filter(BackupContext::isName).toList();
-  }
-
-  private static ByteBuffer readFully(FileChannel source, int length) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(length);
-    while (bytes.hasRemaining()) {
-      if (source.read(bytes) < 0) {
-        throw new IOException("the file was truncated");
-      }
-    }
-    return bytes;
   }
 
   private void loadEntries(byte[] bytes) throws IOException {

@@ -7,7 +7,6 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -61,11 +60,9 @@ public final class CommandRunner {
   }
 
   private static Duration duration(String text) {
-    try {
-      return Durations.parse(text);
-    } catch (DateTimeParseException malformed) {
-      throw new TypeConversionException("'" + text + "' is not a duration such as 30s or 5m");
-    }
+    return Durations.tryParse(text)
+        .orElseThrow(() ->
+            new TypeConversionException("'" + text + "' is not a duration such as 30s or 5m"));
   }
 
   /** Omits the values of misplaced or mistyped options, since one may be the token. */

@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.http;
 
+import io.supervised.engine.base.reflect.Reflection;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -36,7 +37,9 @@ public final class Fields {
       map.forEach((name, member) -> members.put(name, of(member)));
     } else if (value instanceof Record record) {
       for (RecordComponent component : record.getClass().getRecordComponents()) {
-        Object member = of(read(component.getAccessor(), record));
+        Method accessor = component.getAccessor();
+        accessor.setAccessible(true);
+        Object member = of(Reflection.unchecked(() -> accessor.invoke(record)));
         if (component.isAnnotationPresent(Inline.class) && member instanceof Map<?, ?> inner) {
           members.putAll(inner);
         } else if (member != null) {
@@ -47,14 +50,5 @@ public final class Fields {
       return value;
     }
     return members;
-  }
-
-  private static @Nullable Object read(Method accessor, Record record) {
-    try {
-      accessor.setAccessible(true);
-      return accessor.invoke(record);
-    } catch (ReflectiveOperationException impossible) {
-      throw new LinkageError(accessor.toString(), impossible);
-    }
   }
 }

@@ -21,10 +21,8 @@ import java.util.UUID;
  *
  * <p>It reads the replicated state of the lock children, so it neither creates nor wakes a lock. The names of their kept fields and of
  * their method {@code release} are wire format, which makes this work for locks on nodes of the previous version too. Thread-safe.
- *
- * @param bean empty if this node has no {@code supervised-lock}
  */
-public record LockTable(NodeWiring parts, Optional<SupervisedBean> bean) {
+public record LockTable(NodeWiring parts) {
 
   /** The name of the lock bean. */
   public static final String BEAN = "fencedLock";
@@ -44,6 +42,11 @@ public record LockTable(NodeWiring parts, Optional<SupervisedBean> bean) {
       ClusterNode node,
       Optional<String> owner,
       Optional<Instant> since) {}
+
+  /** Empty if this node has no {@code supervised-lock}. */
+  public Optional<SupervisedBean> bean() {
+    return parts.names.beans().stream().filter(bean -> bean.name().equals(BEAN)).findFirst();
+  }
 
   /** Returns the held locks, sorted by name. Reads the state of every lock, because a held one may be passivated. */
   public List<HeldLock> held() {
@@ -79,7 +82,7 @@ public record LockTable(NodeWiring parts, Optional<SupervisedBean> bean) {
 
   private Map<?, ?> fields(String name, Snapshot state) {
     StateRules rules =
-        bean.flatMap(SupervisedBean::state).orElseThrow(AdminLog.LOCK_LOG::noLockBean);
+        bean().flatMap(SupervisedBean::state).orElseThrow(AdminLog.LOCK_LOG::noLockBean);
     try {
       return (Map<?, ?>) rules.value(state, parts.specifications.codec());
     } catch (Exception unreadable) {
@@ -105,7 +108,7 @@ public record LockTable(NodeWiring parts, Optional<SupervisedBean> bean) {
   }
 
   private boolean callRelease(HeldLock lock) {
-    Class<?> type = bean.orElseThrow().type();
+    Class<?> type = bean().orElseThrow().type();
     try {
       Method release = type.getDeclaredMethod("release", UUID.class);
       return parts

@@ -1,4 +1,4 @@
-/** The internal sizes that a test can lower. */
+/** Bounded maps, and the internal sizes that a test can lower. */
 @NullMarked
 package io.supervised.engine.base.limit;
 

@@ -132,15 +132,6 @@ public record SupervisedBean(
     return workLoop().isPresent() || !crons.isEmpty() || !timers.isEmpty();
   }
 
-  /** The {@code @Every} methods that run so often that a child never counts as idle. */
-  public List<String> timersThatKeepItActive() {
-    return policy.onDemand().flatMap(OnDemand::idleTimeout).stream()
-        .flatMap(idleTimeout ->
-            timers.stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
-        .map(timed -> timed.method().getName())
-        .toList();
-  }
-
   /** Whether a call starts an absent child with this name, as it is known within its supervisor. */
   public boolean startsOnDemand(String child) {
     return policy

@@ -3,6 +3,7 @@ package io.supervised.engine.child.delivery;
 import io.supervised.NoSuchChildException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.Attempts;
@@ -12,14 +13,15 @@ import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Decides and logs whether a failed delivery of one activation is retried, parked or undeliverable. Thread-safe. */
 public final class DeliveryFailures {
 
+  /** A cause remains if a rollback or an operator removes its message. */
   private static final int MAX_CAUSES = 10_000;
+
   private static final int MAX_OUTAGES = 1_000;
 
   private final HostedChild child;
@@ -29,10 +31,10 @@ public final class DeliveryFailures {
   private final long unsettledUntil;
 
   /** The failures to pass to the {@code @Undeliverable} methods, by label. The ledger has only their text. */
-  private final Map<String, Throwable> causes = new LinkedHashMap<>();
+  private final Map<String, Throwable> causes = new BoundedMap<>(MAX_CAUSES);
 
   /** The transient failures of each delivery, for its backoff. The next activation begins again at the shortest. */
-  private final Map<MessageId, Integer> outages = new LinkedHashMap<>();
+  private final Map<MessageId, Integer> outages = new BoundedMap<>(MAX_OUTAGES);
 
   private volatile boolean stalledTermination;
 
@@ -106,9 +108,6 @@ public final class DeliveryFailures {
   }
 
   private synchronized int countOutage(PendingMessage message) {
-    if (outages.size() > MAX_OUTAGES) {
-      outages.remove(outages.keySet().iterator().next());
-    }
     return outages.merge(message.id(), 1, Integer::sum);
   }
 
@@ -131,9 +130,6 @@ public final class DeliveryFailures {
   /** The progress of a message that is passed to its {@code @Undeliverable} method. */
   synchronized Attempts undeliverable(PendingMessage message, Throwable cause) {
     causes.put(message.label(), cause);
-    if (causes.size() > MAX_CAUSES) { // a rollback or an operator has removed their messages
-      causes.remove(causes.keySet().iterator().next());
-    }
     return new Attempts(0, now(), Thrown.text(cause), Status.UNDELIVERABLE);
   }
 

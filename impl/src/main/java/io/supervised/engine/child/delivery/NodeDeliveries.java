@@ -323,10 +323,6 @@ public final class NodeDeliveries {
     stranded = outboxes;
   }
 
-  public static String describeStranded(long messages, String example) {
-    return LedgerLog.LOG.stranded(messages, example);
-  }
-
   public List<Problem> problems() {
     return Stream.of(
             parked(),

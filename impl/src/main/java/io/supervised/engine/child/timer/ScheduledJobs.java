@@ -3,6 +3,7 @@ package io.supervised.engine.child.timer;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Cron;
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.child.ChildProblems;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.JobRun;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class ScheduledJobs {
   private final Set<Job> running = ConcurrentHashMap.newKeySet();
 
   /** Outlives activations, because a failed run often crashes its child. Oldest first. */
-  private final Map<Job, JobRun> lastRuns = new LinkedHashMap<>();
+  private final Map<Job, JobRun> lastRuns = new BoundedMap<>(CAPACITY);
 
   /**
    * Creates an empty record.
@@ -119,9 +119,6 @@ public final class ScheduledJobs {
   private synchronized void remember(Job job, JobRun run) {
     lastRuns.remove(job);
     lastRuns.put(job, run);
-    if (lastRuns.size() > CAPACITY) {
-      lastRuns.remove(lastRuns.keySet().iterator().next());
-    }
   }
 
   /** This costs a write, which neither a frequent {@code @Every} method nor a node without an admin endpoint should pay. */

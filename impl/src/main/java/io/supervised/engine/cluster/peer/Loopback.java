@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
@@ -25,11 +24,7 @@ final class Loopback {
     }
   }
 
-  static InetAddress address() {
-    try {
-      return InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+  static InetAddress address() throws IOException {
+    return InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
   }
 }

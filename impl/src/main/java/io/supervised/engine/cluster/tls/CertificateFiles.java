@@ -1,12 +1,9 @@
 package io.supervised.engine.cluster.tls;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -18,7 +15,7 @@ import javax.net.ssl.SSLContext;
  * @param hosts at which nodes can be
  */
 public record CertificateFiles(Format format, List<String> peers, List<String> hosts)
-    implements Credentials {
+    implements CertificateCredentials {
 
   /** Files in one format. */
   public sealed interface Format permits PemFiles, KeyStoreFiles {
@@ -35,33 +32,8 @@ public record CertificateFiles(Format format, List<String> peers, List<String> h
   }
 
   @Override
-  public Content read() throws IOException {
-    return new Contents(this, CredentialFiles.readAll(format.files()));
-  }
-
-  /** Equal as long as the files have the same bytes. */
-  private record Contents(CertificateFiles files, List<ByteBuffer> bytes) implements Content {
-
-    @Override
-    public SSLContext context(String node) throws GeneralSecurityException, IOException {
-      CertifiedKey identity = identity();
-      Optional<PeerNames> named =
-          files.peers.isEmpty() ? Optional.empty() : Optional.of(new PeerNames(files.peers));
-      return identity.context(named.orElseGet(() -> identity.defaultPeerNames(files.hosts)));
-    }
-
-    @Override
-    public Optional<Instant> expiry() throws GeneralSecurityException, IOException {
-      return Optional.of(identity().expiry());
-    }
-
-    private CertifiedKey identity() throws GeneralSecurityException, IOException {
-      return files.format.identity(bytes.stream().map(ByteBuffer::array).toList());
-    }
-
-    @Override
-    public String toString() {
-      return files.format.files().toString();
-    }
+  public SSLContext context(CertifiedKey identity) throws GeneralSecurityException, IOException {
+    return identity.context(
+        peers.isEmpty() ? identity.defaultPeerNames(hosts) : new PeerNames(peers));
   }
 }

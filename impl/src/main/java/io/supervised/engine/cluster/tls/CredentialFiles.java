@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Reads files with secrets, keys and certificates. Errors name the file and the cause, and never quote its content. */
 final class CredentialFiles {
@@ -28,15 +26,6 @@ final class CredentialFiles {
               : "file " + file + " cannot be read by this process",
           unreadable);
     }
-  }
-
-  /** Returns buffers, since lists of them are equal if the contents are. */
-  static List<ByteBuffer> readAll(List<Path> files) throws IOException {
-    List<ByteBuffer> contents = new ArrayList<>();
-    for (Path file : files) {
-      contents.add(ByteBuffer.wrap(read(file)));
-    }
-    return contents;
   }
 
   /** Decodes strictly, and removes byte-order marks: also inner ones, which come from concatenating files. */

@@ -1,18 +1,14 @@
 package io.supervised.engine.cluster.tls;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /** The certificate of an HTTPS server, in files that may change. The server trusts no authority: each format names its own file for that. */
-public record ServerCertificate(CertificateFiles.Format format) implements Credentials {
+public record ServerCertificate(CertificateFiles.Format format) implements CertificateCredentials {
 
   public static ServerCertificate pem(Path certificate, Path key) {
     return new ServerCertificate(new PemFiles(certificate, key, certificate));
@@ -32,25 +28,7 @@ public record ServerCertificate(CertificateFiles.Format format) implements Crede
   }
 
   @Override
-  public Content read() throws IOException {
-    return new Contents(format, CredentialFiles.readAll(format.files()));
-  }
-
-  private record Contents(CertificateFiles.Format format, List<ByteBuffer> bytes)
-      implements Content {
-
-    private CertifiedKey identity() throws GeneralSecurityException, IOException {
-      return format.identity(bytes.stream().map(ByteBuffer::array).toList());
-    }
-
-    @Override
-    public SSLContext context(String node) throws GeneralSecurityException, IOException {
-      return identity().serverContext();
-    }
-
-    @Override
-    public Optional<Instant> expiry() throws GeneralSecurityException, IOException {
-      return Optional.of(identity().expiry());
-    }
+  public SSLContext context(CertifiedKey identity) throws GeneralSecurityException, IOException {
+    return identity.serverContext();
   }
 }

@@ -8,10 +8,8 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A secret that all nodes of a cluster share. Each node derives its own certificate from it every day.
@@ -90,20 +88,6 @@ public final class SharedSecret implements Credentials {
     @Override
     public SSLContext context(String node) throws GeneralSecurityException, IOException {
       return new SecretAuthority(source.keysOf(secrets)).context(node, source.clock);
-    }
-
-    /** The source only caches the keys. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof DailyContent that
-          && secrets.equals(that.secrets)
-          && source.cluster.equals(that.source.cluster)
-          && day.equals(that.day);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(secrets, source.cluster, day);
     }
 
     @Override

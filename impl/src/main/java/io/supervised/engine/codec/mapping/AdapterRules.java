@@ -1,20 +1,14 @@
 package io.supervised.engine.codec.mapping;
 
-import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.spi.ValueAdapter;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The conditions that the adapters of an application must meet. */
+/** Determines which types an adapter of the application converts, and may convert. */
 public final class AdapterRules {
 
   private AdapterRules() {}
@@ -58,42 +52,12 @@ public final class AdapterRules {
     }
   }
 
-  /** Definition errors, one message each. */
-  public static List<String> definitionErrors(List<AdapterDefinition> adapters) {
-    List<String> errors = new ArrayList<>();
-    Map<Class<?>, AdapterDefinition> byType = new HashMap<>();
-    for (AdapterDefinition adapter : adapters) {
-      Class<?> type = adapter.type();
-      AdapterDefinition other = byType.putIfAbsent(type, adapter);
-      if (other != null) {
-        errors.add(
-            EvolutionLog.LOG.sameAdaptedType(other.source(), adapter.source(), type.getName()));
-      } else if (isStoredDirectly(type)) {
-        errors.add(
-            EvolutionLog.LOG.invalidAdapter(
-                adapter.source(),
-                type.getTypeName()
-                    + " includes values that are always stored as they are. Give ValueAdapter the foreign class as its first type argument"));
-      } else if (isAdaptedAgain(type, AdapterDefinition.erasure(adapter.form()))) {
-        errors.add(EvolutionLog.LOG.invalidAdapter(
-            adapter.source(),
-            "its stored form is a " + type.getName()
-                + " again. Return another class, such as a record"));
-      }
-    }
-    return errors;
-  }
-
-  private static boolean isStoredDirectly(Class<?> type) {
+  /** Whether the type includes values that no adapter can convert. */
+  public static boolean isStoredDirectly(Class<?> type) {
     return type.isArray()
         || Enum.class.isAssignableFrom(type)
         || ValueType.hasSubtypeOf(type)
         || ContainerType.hasSubtypeOf(type)
         || WrapperType.hasSubtypeOf(type);
-  }
-
-  private static boolean isAdaptedAgain(Class<?> type, Class<?> form) {
-    return form == type
-        || (Modifier.isAbstract(type.getModifiers()) && type.isAssignableFrom(form));
   }
 }

@@ -1,8 +1,6 @@
 package io.supervised.engine.feature.unique;
 
-import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
@@ -48,10 +46,8 @@ final class SegmentClaims implements SegmentPart.Claims {
   }
 
   private Set<Claim> read() {
-    return Claim.in(registry
-        .readState(access.reader().key(access.number(), Claim.RECORD), Consistency.ACKNOWLEDGED)
-        .map(record -> record.stateOf(DesiredState.NO_OPERATION))
-        .orElse(Snapshot.NONE));
+    String key = access.reader().key(access.number(), Claim.RECORD);
+    return Claim.in(registry.readRecord(key, DesiredState.NO_OPERATION));
   }
 
   private static CompletionStage<Reply> apply(

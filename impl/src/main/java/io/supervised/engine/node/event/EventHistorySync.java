@@ -56,9 +56,7 @@ public final class EventHistorySync {
     this.calls = calls;
     this.state = state;
     this.timer = timer;
-    calls.handle(
-        CallFrame.Past.class,
-        (from, past) -> receive(from, past.complete(), past.replyRequested(), past.events()));
+    calls.handle(CallFrame.Past.class, this::receive);
   }
 
   /** Records that the process did not run, and fetches what has happened meanwhile. */
@@ -133,13 +131,13 @@ public final class EventHistorySync {
     return !unanswered.isEmpty();
   }
 
-  private void receive(NodeId from, boolean complete, boolean wantsHistory, List<String> lines) {
+  private void receive(NodeId from, CallFrame.Past past) {
     events.postNodeTask(listener -> {
-      history.merge(lines);
-      if (complete) {
+      history.merge(past.events());
+      if (past.complete()) {
         answered.add(from);
       }
-      if (wantsHistory) {
+      if (past.replyRequested()) {
         calls.send(from, new CallFrame.Past(true, false, history.all()));
       }
     });

@@ -28,15 +28,13 @@ final class MissingKeys {
       for (SharedDatabase database : databases) {
         tables.addAll(database.tablesWithoutKey(INTERVAL));
       }
+      problem = tables.isEmpty() ? Optional.empty() : Optional.of(report(tables));
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      return;
-    } catch (
-        Exception unreachable) { // the store, discovery and the tie-breaker each report an outage
+    } catch (Exception unreachable) {
+      // the store, discovery and the tie-breaker each report an outage
       DatabaseLog.LOG.debug("primary keys not checked", unreachable);
-      return;
     }
-    problem = tables.isEmpty() ? Optional.empty() : Optional.of(report(tables));
   }
 
   private Problem report(List<String> tables) {

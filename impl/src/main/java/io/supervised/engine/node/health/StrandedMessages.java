@@ -3,7 +3,7 @@ package io.supervised.engine.node.health;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.delivery.NodeDeliveries;
+import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Epoch;
@@ -24,8 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Reports the outboxes of everyNode children whose node has left, for a day. One member scans for the whole cluster. Thread-safe. */
@@ -38,8 +36,6 @@ public final class StrandedMessages {
   private final Supplier<State> state;
   private final ChildNames names;
   private final ChildRegistry registry;
-  private final Executor scanner;
-  private final AtomicBoolean scanning = new AtomicBoolean();
 
   /** An epoch, not its members, because a node can join and leave between two checks. */
   private volatile Epoch scannedFor = Epoch.NONE;
@@ -51,12 +47,10 @@ public final class StrandedMessages {
 
   private record Outbox(int messages, Instant since) {}
 
-  public StrandedMessages(
-      Supplier<State> state, ChildNames names, ChildRegistry registry, Executor scanner) {
+  public StrandedMessages(Supplier<State> state, ChildNames names, ChildRegistry registry) {
     this.state = state;
     this.names = names;
     this.registry = registry;
-    this.scanner = scanner;
   }
 
   /** Notes that a node has left. Never blocks. */
@@ -66,15 +60,14 @@ public final class StrandedMessages {
     }
   }
 
-  /** Scans after a change of membership. To be called periodically. */
+  /** Scans after a change of membership. Blocks; to be called periodically, one call at a time. */
   public void check() {
     State now = state.get();
     if ((!scannedFor.equals(now.base()) || !departed.isEmpty())
         && names.beans().stream().anyMatch(SupervisedBean::everyNode)
         && now.hasQuorum()
-        && registry.isOpen()
-        && scanning.compareAndSet(false, true)) {
-      scanner.execute(() -> update(now));
+        && registry.isOpen()) {
+      update(now);
     }
   }
 
@@ -93,8 +86,6 @@ public final class StrandedMessages {
       }
     } catch (RuntimeException unavailable) {
       EngineLog.LOG.debug("The scan for stranded messages failed, and is repeated", unavailable);
-    } finally {
-      scanning.set(false);
     }
   }
 
@@ -117,13 +108,11 @@ public final class StrandedMessages {
       ChildEntry entry =
           registry.read(child, Consistency.ACKNOWLEDGED).orElseGet(ChildEntry::declared);
       if (entry.shouldRun()) {
-        registry
-            .readState(child, Consistency.ACKNOWLEDGED)
-            .map(saved ->
-                PendingWork.of(saved.stateOf(entry.desired().startId())).messages())
-            .filter(messages -> messages > 0)
-            .map(messages -> new Outbox(messages, Instant.now()))
-            .ifPresent(outbox -> found.put(child, stranded.getOrDefault(child, outbox)));
+        int messages = PendingWork.of(registry.readRecord(child, entry.desired().startId()))
+            .messages();
+        if (messages > 0) {
+          found.put(child, stranded.getOrDefault(child, new Outbox(messages, Instant.now())));
+        }
       }
     }
     return found;
@@ -139,7 +128,7 @@ public final class StrandedMessages {
         .findFirst()
         .map(first -> new Problem(
             "messages-dropped",
-            NodeDeliveries.describeStranded(count, first.getKey()),
+            LedgerLog.LOG.stranded(count, first.getKey()),
             count,
             first.getValue().since()));
   }

@@ -17,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The input queue of the event loop. Inputs about single segments have the lowest priority, so that the lease is renewed in time however many
@@ -38,8 +35,6 @@ final class InputQueue {
    */
   static final int INPUTS_PER_TICK = 16;
 
-  private final Lock lock = new ReentrantLock();
-  private final Condition notEmpty = lock.newCondition();
   private final Map<Object, Event> urgent = new LinkedHashMap<>();
   private final Map<Object, Event> aboutSegments = new LinkedHashMap<>();
 
@@ -49,21 +44,16 @@ final class InputQueue {
   /** Whether a tick is being processed. Another one is dropped meanwhile. */
   private boolean ticking;
 
-  void add(Event event) {
+  synchronized void add(Event event) {
     Object subject = subjectOf(event);
-    lock.lock();
-    try {
-      if (isAboutSegments(event)) {
-        aboutSegments.merge(subject, event, InputQueue::combine);
-      } else if (event instanceof Received
-          ? urgent.size() < MAX_MESSAGES
-          : !(event instanceof Tick) || acceptsTick()) {
-        urgent.put(subject, event);
-      }
-      notEmpty.signal();
-    } finally {
-      lock.unlock();
+    if (isAboutSegments(event)) {
+      aboutSegments.merge(subject, event, InputQueue::combine);
+    } else if (event instanceof Received
+        ? urgent.size() < MAX_MESSAGES
+        : !(event instanceof Tick) || acceptsTick()) {
+      urgent.put(subject, event);
     }
+    notifyAll();
   }
 
   private boolean acceptsTick() {
@@ -116,22 +106,20 @@ final class InputQueue {
   }
 
   /** Waits for the next input. The caller must have processed the previous one. */
-  Event take() throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      ticking = false;
-      while (urgent.isEmpty() && aboutSegments.isEmpty()) {
-        notEmpty.await();
-      }
-      Iterator<Event> oldest =
-          (urgent.isEmpty() ? aboutSegments : urgent).values().iterator();
-      Event next = oldest.next();
-      oldest.remove();
-      ticking = next instanceof Tick;
-      sinceTick = ticking ? 0 : Math.min(sinceTick + 1, INPUTS_PER_TICK);
-      return next;
-    } finally {
-      lock.unlock();
+  synchronized Event take() throws InterruptedException {
+    if (Thread.interrupted()) { // a busy loop never waits
+      throw new InterruptedException();
     }
+    ticking = false;
+    while (urgent.isEmpty() && aboutSegments.isEmpty()) {
+      wait();
+    }
+    Iterator<Event> oldest =
+        (urgent.isEmpty() ? aboutSegments : urgent).values().iterator();
+    Event next = oldest.next();
+    oldest.remove();
+    ticking = next instanceof Tick;
+    sinceTick = ticking ? 0 : Math.min(sinceTick + 1, INPUTS_PER_TICK);
+    return next;
   }
 }

@@ -69,39 +69,30 @@ public final class TaskTimer implements Scheduler, AutoCloseable {
   /** Repeats a task at the short period while {@code busy} holds, and otherwise at the long one. The condition must not block. */
   public void every(
       Duration busyPeriod, Duration restingPeriod, BooleanSupplier busy, Runnable task) {
-    Burst burst = new Burst(busyPeriod, busy, task);
+    // The runs between two long periods. Each schedules the next, and the long period resumes them
+    // after a failure.
+    class Burst {
+
+      private boolean scheduled;
+
+      void resume() {
+        if (!scheduled) {
+          run();
+        }
+      }
+
+      private void run() {
+        scheduled = false;
+        attempt(task);
+        if (busy.getAsBoolean()) {
+          after(TimeUnit.NANOSECONDS.toMillis(untilNext(busyPeriod)) + 1, this::run);
+          scheduled = true;
+        }
+      }
+    }
+    Burst burst = new Burst();
     every(restingPeriod, burst::resume);
     after(busyPeriod.toMillis(), burst::resume);
-  }
-
-  /** The runs between two long periods. Each schedules the next, and the long period resumes them after a failure. */
-  private final class Burst {
-
-    private final Duration period;
-    private final BooleanSupplier busy;
-    private final Runnable task;
-    private boolean scheduled;
-
-    Burst(Duration period, BooleanSupplier busy, Runnable task) {
-      this.period = period;
-      this.busy = busy;
-      this.task = task;
-    }
-
-    void resume() {
-      if (!scheduled) {
-        run();
-      }
-    }
-
-    private void run() {
-      scheduled = false;
-      attempt(task);
-      if (busy.getAsBoolean()) {
-        after(TimeUnit.NANOSECONDS.toMillis(untilNext(period)) + 1, this::run);
-        scheduled = true;
-      }
-    }
   }
 
   static void attempt(Runnable task) {

@@ -12,17 +12,17 @@ import java.util.function.Consumer;
  * Cuts a stream of entries into batches of bounded size. Horizons come in the last batch, since they hide the entries that were not written
  * before. Not thread-safe.
  */
-public final class EntryBatches implements BiConsumer<String, byte[]> {
+public final class EntryBatches {
 
   private static final int MAX_ENTRIES = 512;
   private static final int MAX_BYTES = 2 << 20;
 
-  private final Consumer<Map<String, byte[]>> action;
+  private final Action<?> action;
   private final Map<String, byte[]> horizons = new HashMap<>();
   private Map<String, byte[]> batch = new HashMap<>();
   private long bytes;
 
-  private EntryBatches(Consumer<Map<String, byte[]>> action) {
+  private EntryBatches(Action<?> action) {
     this.action = action;
   }
 
@@ -35,15 +35,9 @@ public final class EntryBatches implements BiConsumer<String, byte[]> {
   @SuppressWarnings("unchecked") // the action throws no other checked exception
   public static <X extends Exception> void forEach(
       Consumer<BiConsumer<String, byte[]>> source, Action<X> action) throws X {
-    EntryBatches batches = new EntryBatches(batch -> {
-      try {
-        action.accept(batch);
-      } catch (Exception failed) {
-        throw new Aborted(failed);
-      }
-    });
+    EntryBatches batches = new EntryBatches(action);
     try {
-      source.accept(batches);
+      source.accept(batches::add);
       batches.flush();
       batches.batch = batches.horizons;
       batches.flush();
@@ -52,8 +46,7 @@ public final class EntryBatches implements BiConsumer<String, byte[]> {
     }
   }
 
-  @Override
-  public void accept(String key, byte[] entry) {
+  private void add(String key, byte[] entry) {
     (TombstoneHorizon.isKey(key) ? horizons : batch).put(key, entry);
     bytes += entry.length;
     if (batch.size() >= MAX_ENTRIES || bytes >= MAX_BYTES) {
@@ -62,8 +55,12 @@ public final class EntryBatches implements BiConsumer<String, byte[]> {
   }
 
   private void flush() {
-    if (!batch.isEmpty()) {
-      action.accept(batch);
+    try {
+      if (!batch.isEmpty()) {
+        action.accept(batch);
+      }
+    } catch (Exception failed) {
+      throw new Aborted(failed);
     }
     batch = new HashMap<>();
     bytes = 0;

@@ -5,11 +5,8 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SetView;
 import java.util.AbstractMap;
 import java.util.BitSet;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -169,34 +166,7 @@ public final class LoadedEntries extends AbstractMap<String, byte[]> {
   @Override
   public Set<Map.Entry<String, byte[]>> entrySet() {
     return SetView.of(
-        () -> new PartIterator(parts().iterator()),
+        () -> new SpillMap.PageIterator(parts()),
         () -> parts().stream().mapToInt(SpillMap::size).sum());
-  }
-
-  /** The iterator of a flattened stream would hold a whole part in the heap. */
-  private static final class PartIterator implements Iterator<Map.Entry<String, byte[]>> {
-
-    private final Iterator<SpillMap> parts;
-    private Iterator<Map.Entry<String, byte[]>> current = Collections.emptyIterator();
-
-    PartIterator(Iterator<SpillMap> parts) {
-      this.parts = parts;
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (!current.hasNext() && parts.hasNext()) {
-        current = parts.next().entrySet().iterator();
-      }
-      return current.hasNext();
-    }
-
-    @Override
-    public Map.Entry<String, byte[]> next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      return current.next();
-    }
   }
 }

@@ -265,7 +265,7 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
 
   @Override
   public Set<Map.Entry<String, byte[]>> entrySet() {
-    return SetView.of(PageIterator::new, this::size);
+    return SetView.of(() -> new PageIterator(List.of(this)), this::size);
   }
 
   /** Returns the first hash of the next page. */
@@ -305,15 +305,25 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     return (int) ((hash * GOLDEN_RATIO) >>> (Long.SIZE - SpillTable.HASH_BITS));
   }
 
-  private final class PageIterator implements Iterator<Map.Entry<String, byte[]>> {
+  /** Reads one map after the other, with one page on the heap, which a flattened stream would exceed. */
+  static final class PageIterator implements Iterator<Map.Entry<String, byte[]>> {
 
     private final Queue<Map.Entry<String, byte[]>> page = new ArrayDeque<>();
+    private final Queue<SpillMap> maps;
     private int from;
+
+    PageIterator(List<SpillMap> maps) {
+      this.maps = new ArrayDeque<>(maps);
+    }
 
     @Override
     public boolean hasNext() {
-      while (page.isEmpty() && from < HASHES) {
-        from = readPage(from, page);
+      while (page.isEmpty() && !maps.isEmpty()) {
+        from = maps.element().readPage(from, page);
+        if (from == HASHES) {
+          maps.remove();
+          from = 0;
+        }
       }
       return !page.isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.supervised.engine.registry.store;
 
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.DaemonThreads;
@@ -15,7 +16,6 @@ import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.LocalEntries;
 import io.supervised.engine.registry.store.backend.LockedRowsException;
-import io.supervised.engine.registry.store.backend.LruMap;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
 import java.time.Clock;
@@ -64,7 +64,7 @@ final class StoreWriter implements CommitTargets.Storage {
   private final StoreBackoff retries = new StoreBackoff(StoreBackoff.WRITE);
 
   /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds only the versions, since entries can be large. */
-  private final Map<String, byte[]> recent = LruMap.withCapacity(RECENT_KEYS);
+  private final Map<String, byte[]> recent = BoundedMap.cache(RECENT_KEYS);
 
   /** The age of the current batch, or -1 without one. Counted in ticks, so that a pause of the JVM is not taken for an outage. */
   private int batchTicks = -1;

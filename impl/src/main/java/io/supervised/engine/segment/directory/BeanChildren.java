@@ -2,12 +2,10 @@ package io.supervised.engine.segment.directory;
 
 import io.supervised.ChildState;
 import io.supervised.engine.child.entity.EntityRecord;
-import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildLocator;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryListings;
@@ -166,7 +164,7 @@ public record BeanChildren(
         && entry.child().filter(child -> child.state() == ChildState.ACTIVE).isEmpty();
     EntityRecord record =
         entry.shouldRun() && (mayBeUncreated || Existence.mayHaveEnded(entry, idleTooLong))
-            ? recordOf(name, startId)
+            ? EntityRecord.of(registry.readRecord(registry.locate(name).key(), startId))
             : EntityRecord.RETAINED;
     if (record == EntityRecord.NONE) { // which a tombstone or a move leaves too
       Optional<ChildEntry> now = registry.locate(name).entry();
@@ -175,13 +173,6 @@ public record BeanChildren(
       }
     }
     return Existence.of(entry, record, idleTooLong) == Existence.ALIVE;
-  }
-
-  private EntityRecord recordOf(String name, UUID startId) {
-    return EntityRecord.of(registry
-        .readState(registry.locate(name).key(), Consistency.ACKNOWLEDGED)
-        .map(state -> state.stateOf(startId))
-        .orElse(Snapshot.NONE));
   }
 
   private boolean isOfBean(ChildEntry entry) {

@@ -120,6 +120,12 @@ public record ChildNames(
     return at >= 0 && isPerNodeBean(child.substring(0, at)) ? child.substring(at + 1) : null;
   }
 
+  /** Whether the children of a bean are never moved for rebalancing. */
+  boolean isPinned(String bean) {
+    return beans.stream()
+        .anyMatch(each -> each.name().equals(bean) && !each.policy().rebalance().allowed());
+  }
+
   private boolean isPerNodeBean(String name) {
     for (SupervisedBean bean : beans) {
       if (bean.everyNode() && bean.name().equals(name)) {

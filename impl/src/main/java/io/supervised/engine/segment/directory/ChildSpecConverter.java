@@ -186,7 +186,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
   private boolean areEqual(StoredSpec one, StoredSpec other) {
     try {
       return withoutVisit(one).equalsIgnoringArguments(withoutVisit(other))
-          && values().equal(one.arguments(), other.arguments());
+          && new ArgumentValues(codec).equal(one.arguments(), other.arguments());
     } catch (RuntimeException | LinkageError | StackOverflowError unreadable) {
       OperationLog.LOG.debugf(unreadable, "arguments of a '%s' not compared by value", one.bean());
       return false;
@@ -204,7 +204,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
         : ", stops within " + Durations.format(Duration.ofMillis(spec.stopMillis()));
     String where = spec.constraint().equals(StoredSpec.ANYWHERE) ? "" : ", " + where(spec);
     return "a '" + spec.bean() + "', " + spec.restart() + ", " + spec.limit() + stop + where
-        + ", arguments " + values().text(spec.arguments());
+        + ", arguments " + new ArgumentValues(codec).text(spec.arguments());
   }
 
   /** Formats the placement constraint of a child for messages. */
@@ -212,9 +212,5 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
     return spec.constraint().equals(StoredSpec.ANYWHERE)
         ? "anywhere"
         : ConstraintText.read(spec.constraint()).map(Object::toString).orElse(spec.constraint());
-  }
-
-  private ArgumentValues values() {
-    return new ArgumentValues(codec);
   }
 }

@@ -1,10 +1,10 @@
 package io.supervised.engine.segment.directory;
 
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,9 +18,9 @@ public final class KnownNodes {
   /** So that nodes that never come back don't fill the heap. */
   private static final int MAX_NAMES = 1_000;
 
-  private final Set<String> seen = new LinkedHashSet<>();
-  private final Set<String> awaited = new LinkedHashSet<>();
-  private final Map<NodeId, String> incarnations = new LinkedHashMap<>();
+  private final Set<String> seen = Collections.newSetFromMap(new BoundedMap<>(MAX_NAMES));
+  private final Set<String> awaited = Collections.newSetFromMap(new BoundedMap<>(MAX_NAMES));
+  private final Map<NodeId, String> incarnations = new BoundedMap<>(MAX_NAMES);
   private List<Member> members = List.of();
 
   public synchronized void update(State state) {
@@ -31,10 +31,7 @@ public final class KnownNodes {
     for (Member member : members) {
       awaited.remove(member.name());
       seen.remove(member.name());
-      add(seen, member.name());
-      if (incarnations.size() == MAX_NAMES) {
-        incarnations.remove(incarnations.keySet().iterator().next());
-      }
+      seen.add(member.name());
       incarnations.put(member.id(), member.name());
     }
   }
@@ -50,13 +47,6 @@ public final class KnownNodes {
 
   /** Notes that a child waits for the node; true if none did since it was last seen. */
   synchronized boolean await(String node) {
-    return !awaited.contains(node) && add(awaited, node);
-  }
-
-  private static boolean add(Set<String> names, String name) {
-    if (names.size() == MAX_NAMES) {
-      names.remove(names.iterator().next());
-    }
-    return names.add(name);
+    return awaited.add(node);
   }
 }

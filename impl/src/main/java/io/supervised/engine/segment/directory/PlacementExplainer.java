@@ -17,24 +17,19 @@ import io.supervised.engine.segment.placement.PlacementOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the placement of a child. */
 public record PlacementExplainer(
-    Supplier<State> state,
-    ChildNames names,
-    Directory directory,
-    RouteHistory history,
-    PlacementOptions options) {
+    Directory directory, RouteHistory history, PlacementOptions options) {
 
   public Explanation explain(String name) {
-    State now = state.get();
+    State now = directory.state().get();
     Optional<ChildInfo> child = directory.find(name);
     Optional<ClusterNode> holder = directory.nodeFor(name);
     int segment = directory.segmentOf(name);
     if (segment == HeldSegments.LOCAL) {
-      String node = String.valueOf(names.nodeIn(name));
+      String node = String.valueOf(directory.names().nodeIn(name));
       List<ClusterNode> candidates = holder.map(List::of).orElse(List.of());
       String why = "it is the everyNode child of node '" + node + "'"
           + (holder.isEmpty() ? ", which is not a member" : "");
@@ -65,15 +60,9 @@ public record PlacementExplainer(
     if (!movePending || !forRebalancing) {
       return "";
     }
-    return child.filter(this::disablesRebalancing).isPresent()
+    return child.map(ChildInfo::bean).filter(directory.names()::isPinned).isPresent()
         ? ", but its bean disables rebalancing"
         : ", as soon as its segment is idle";
-  }
-
-  private boolean disablesRebalancing(ChildInfo child) {
-    return names.beans().stream()
-        .filter(bean -> bean.name().equals(child.bean()))
-        .anyMatch(bean -> !bean.policy().rebalance().allowed());
   }
 
   /** The node that the placement prefers, then the others that are eligible and satisfy the constraint. */

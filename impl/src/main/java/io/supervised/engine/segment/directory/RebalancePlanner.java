@@ -15,23 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Lists the moves that are in progress or held back by a limit: the difference between where children are and where
  * they should be.
- *
- * @param pinnedBeans the names of beans whose children are not moved for rebalancing
  */
-public record RebalancePlanner(
-    Supplier<State> state, Directory directory, Set<String> pinnedBeans) {
+public record RebalancePlanner(Directory directory) {
 
   /** The planned moves, sorted by the full names of the children. */
   public List<PlannedMove> plan() {
     List<ChildInfo> children = directory.children();
     Set<Integer> pinnedSegments = children.stream()
-        .filter(child -> pinnedBeans.contains(child.bean()) && child.state() != ChildState.GIVEN_UP)
+        .filter(child ->
+            directory.names().isPinned(child.bean()) && child.state() != ChildState.GIVEN_UP)
         .map(child -> directory.segmentOf(child.name()))
         .collect(Collectors.toSet());
     Plan plan = new Plan(pinnedSegments);
@@ -40,7 +37,7 @@ public record RebalancePlanner(
 
   /** Whether each segment is at its destination, so that a newly started child will not move soon. */
   public boolean isBalanced() {
-    State now = state.get();
+    State now = directory.state().get();
     return now.destinations().entrySet().stream()
         .allMatch(
             wanted -> now.routes().holder(wanted.getKey()).equals(Optional.of(wanted.getValue())));
@@ -49,7 +46,7 @@ public record RebalancePlanner(
   /** The plan for one snapshot of the cluster state. */
   private final class Plan {
 
-    private final State now = state.get();
+    private final State now = directory.state().get();
     private final Set<Integer> pinnedSegments;
     private final Map<Integer, NodeId> wanted = now.destinations();
     private final Map<NodeId, Map<Integer, NodeId>> destinationsWithoutNode = new HashMap<>();

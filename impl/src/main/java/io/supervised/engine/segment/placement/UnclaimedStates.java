@@ -3,13 +3,12 @@ package io.supervised.engine.segment.placement;
 import io.supervised.ChildInfo;
 import io.supervised.engine.base.problem.Problems;
 import io.supervised.engine.codec.snapshot.LedgerSection;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryListings;
@@ -23,13 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 
 /** Finds stored states whose bean no member has, or has without state. One member scans for the whole cluster. Thread-safe. */
 public final class UnclaimedStates {
@@ -46,7 +42,7 @@ public final class UnclaimedStates {
 
   private final Supplier<State> state;
   private final RegistryLookup lookup;
-  private final AtomicBoolean scanning = new AtomicBoolean();
+
   private volatile Map<String, Problem> problems = Map.of();
 
   /** The members alone would not show that a node has joined, stored a state and left between two scans. */
@@ -58,30 +54,25 @@ public final class UnclaimedStates {
 
   private record Unclaimed(String example, long count) {}
 
-  public UnclaimedStates(
-      Supplier<State> state, ChildRegistry registry, ToIntFunction<String> homeOf) {
+  public UnclaimedStates(Supplier<State> state, RegistryLookup lookup) {
     this.state = state;
-    this.lookup = new RegistryLookup(registry, homeOf);
+    this.lookup = lookup;
   }
 
   public Collection<Problem> problems() {
     return problems.values();
   }
 
-  /** Scans periodically, and one interval after a change of membership, so that a failover has the CPU first. Called by one thread. */
-  public void check(Executor blocking) {
+  /** Scans periodically, and one interval after a change of membership, so that a failover has the CPU first. Blocks; one call at a time. */
+  public void check() {
     State now = state.get();
     boolean due = !scannedFor.equals(now.base())
         || (++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS) == 0
             && System.nanoTime() - restsUntil >= 0);
     boolean settled = lastMembers.isEmpty() || lastMembers.equals(now.members());
     lastMembers = now.members();
-    if (due
-        && settled
-        && now.hasQuorum()
-        && lookup.registry().isOpen()
-        && scanning.compareAndSet(false, true)) {
-      blocking.execute(() -> update(now));
+    if (due && settled && now.hasQuorum() && lookup.registry().isOpen()) {
+      update(now);
     }
   }
 
@@ -94,8 +85,6 @@ public final class UnclaimedStates {
     } catch (RuntimeException unavailable) {
       OperationLog.CHILD_LOG.debug(
           "The scan for unclaimed states failed, and is repeated", unavailable);
-    } finally {
-      scanning.set(false);
     }
   }
 
@@ -136,12 +125,8 @@ public final class UnclaimedStates {
 
   /** A bean without state can use its reminders, messages and keys, so these count only if no member has the bean. */
   private boolean hasState(String key, ChildEntry entry, boolean withLedger) {
-    return lookup
-            .registry()
-            .readState(key, Consistency.ACKNOWLEDGED)
-            .map(stored -> stored.stateOf(entry.desired().startId()))
-            .filter(record -> !(withLedger ? record : LedgerSection.strip(record)).isNone())
-            .isPresent()
+    Snapshot record = lookup.registry().readRecord(key, entry.desired().startId());
+    return !(withLedger ? record : LedgerSection.strip(record)).isNone()
         && !lookup.horizon(lookup.segmentOf(RegistryKey.name(key))).hides(entry);
   }
 

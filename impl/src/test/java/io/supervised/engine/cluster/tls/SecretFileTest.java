@@ -27,6 +27,8 @@ class SecretFileTest {
   void a_byte_order_mark_is_not_part_of_the_secret(Charset charset) throws IOException {
     Path file = Files.writeString(folder.resolve("secret"), "\uFEFF" + SECRET + "\r\n", charset);
     assertThat(SharedSecret.in(file, "shop", CLOCK).read())
+        .usingRecursiveComparison()
+        .ignoringFields("source")
         .isEqualTo(SharedSecret.of(SECRET, "shop", CLOCK).read());
   }
 

@@ -111,6 +111,9 @@ class SharedSecretTest {
     SharedSecret today = SharedSecret.of(SECRET, "shop", CLOCK);
     SharedSecret tomorrow =
         SharedSecret.of(SECRET, "shop", Clock.offset(CLOCK, Duration.ofDays(1)));
-    assertThat(tomorrow.read()).isNotEqualTo(today.read());
+    assertThat(tomorrow.read())
+        .usingRecursiveComparison()
+        .ignoringFields("source")
+        .isNotEqualTo(today.read());
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.registry.store.query;
 
-import io.supervised.engine.registry.store.backend.LruMap;
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.registry.store.table.Sql;
 import java.time.Duration;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ final class ConditionSampler {
   private static final int CAPACITY = 256;
 
   /** When a sample was found to be full, by its fingerprint. */
-  private final Map<String, Long> frequent = LruMap.withCapacity(CAPACITY);
+  private final Map<String, Long> frequent = BoundedMap.cache(CAPACITY);
 
   private final LongSupplier clock;
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.jdbc.BoundedTransactions;
 import io.supervised.engine.base.jdbc.Statements;
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.codec.index.IndexedValues;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.snapshot.LedgerSection;
@@ -12,7 +13,6 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.backend.EntryChange;
-import io.supervised.engine.registry.store.backend.LruMap;
 import io.supervised.engine.registry.store.table.EntryTable;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import io.supervised.engine.registry.store.table.RowIndex;
@@ -49,7 +49,7 @@ final class IndexWriter implements StateTerms.Source {
   private final AtomicInteger dueSeals = new AtomicInteger();
 
   /** By the id of the row. */
-  private final Map<String, Written> lastWritten = LruMap.withCapacity(CACHED_STATES);
+  private final Map<String, Written> lastWritten = BoundedMap.cache(CACHED_STATES);
 
   /** Has a digest instead of the terms, of which a collection may have many. */
   private record Written(String newness, String digest) {}

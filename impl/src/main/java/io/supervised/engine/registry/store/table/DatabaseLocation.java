@@ -40,7 +40,8 @@ public final class DatabaseLocation implements StoreLocation {
   }
 
   public TransactionalRows transactionalRows(FailurePolicy policy) {
-    return new TransactionalRows(dataSource, table, policy.hardLimit());
+    TransactionRunner own = new TransactionRunner(dataSource, EntryTable.DEFINITION);
+    return new TransactionalRows(dataSource, table, own, policy.hardLimit());
   }
 
   @Override

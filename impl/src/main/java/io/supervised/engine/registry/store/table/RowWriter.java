@@ -2,6 +2,7 @@ package io.supervised.engine.registry.store.table;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.EntryCodec;
@@ -9,7 +10,6 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.LockedRowsException;
-import io.supervised.engine.registry.store.backend.LruMap;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,10 +39,10 @@ final class RowWriter {
   private final EntryTable table;
   private final RollbackDetector timeline;
   private final boolean archives;
-  private final Map<String, String> lastSeen = LruMap.withCapacity(CACHED_ROWS);
+  private final Map<String, String> lastSeen = BoundedMap.cache(CACHED_ROWS);
 
   /** The newness that a lookup has found, or "" for a missing row. Unlike {@link #lastSeen}, it only serves as the first guess of one write. */
-  private final Map<String, String> lookedUp = LruMap.withCapacity(LOOKED_UP_ROWS);
+  private final Map<String, String> lookedUp = BoundedMap.cache(LOOKED_UP_ROWS);
 
   /** The keys whose last write found the row locked. A retry checks the lock first, so that many locked rows do not add up their waits. */
   private final Set<String> locked = ConcurrentHashMap.newKeySet();

@@ -17,19 +17,11 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Direct access to single rows, for children whose state is written in the application's transaction. No exception contains state. Thread-safe. */
-public final class TransactionalRows {
-
-  private final Supplier<DataSource> dataSource;
-  private final EntryTable table;
-  private final TransactionRunner transactions;
-  private final Duration limit;
-
-  TransactionalRows(Supplier<DataSource> dataSource, EntryTable table, Duration limit) {
-    this.dataSource = dataSource;
-    this.table = table;
-    this.transactions = new TransactionRunner(dataSource, EntryTable.DEFINITION);
-    this.limit = limit;
-  }
+public record TransactionalRows(
+    Supplier<DataSource> dataSource,
+    EntryTable table,
+    TransactionRunner transactions,
+    Duration limit) {
 
   /** Reads the committed entry of a key, outside the caller's transaction; null if there is none. */
   public byte @Nullable [] read(String key) throws SQLException {

@@ -1,29 +1,34 @@
 package io.supervised.engine.node.probe;
 
-import io.supervised.engine.call.broadcast.Broadcaster;
-import io.supervised.engine.call.broadcast.EventTraffic;
-import io.supervised.engine.child.delivery.NodeDeliveries;
+import io.supervised.engine.call.CallExchange;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.activation.TimerControl;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.segment.passivation.DueWakeup;
+import io.supervised.engine.segment.passivation.OnDemandChildren;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.BinaryOperator;
 
-/** Controls and observes a node's reminders and reliable messages for a test. Thread-safe. */
-public record NodeDeliveryProbe(
-    NodeDeliveries deliveries,
-    Broadcaster broadcaster,
+/** Controls and observes a node's reminders, reliable messages, timers, cron ticks and passivation for a test. Thread-safe. */
+public record NodeProbe(
+    ChildHost host,
     ChildRegistry registry,
-    NodeTimerProbe timers) {
+    OnDemandChildren onDemand,
+    DueWakeup wakeup,
+    CallExchange calls) {
 
   /**
    * The result of a scan. A scan is not atomic, so the cluster is idle only if two in a row are idle and equal.
@@ -41,23 +46,43 @@ public record NodeDeliveryProbe(
     }
   }
 
+  /** Sets the clock of the deliveries. */
   public void useClock(InstantSource clock) {
-    deliveries.useClock(clock);
+    host.deliveries().useClock(clock);
   }
 
   /** Begins the deliveries that are due after a jump of the clock. */
   public void clockChanged() {
-    deliveries.clockChanged();
+    host.deliveries().clockChanged();
   }
 
-  /** The cluster-wide events that are in flight on this node. */
-  public EventTraffic events() {
-    return broadcaster.traffic();
+  /** Starts the timers and passivations that are due after a step of the {@code TimerClock}. */
+  public void timerClockChanged() {
+    new TimerControl(host).clockChanged();
+    onDemand.endUnused();
+  }
+
+  /** The time until each child has something to do; zero or less while it is busy, or a one-way call to it is pending. */
+  public Map<String, Duration> waits() {
+    Map<String, Duration> waits = new HashMap<>();
+    new TimerControl(host).collectWaits(waits);
+    Instant now = host.timerClock().instant();
+    registry.listings().forEach((key, entry) -> {
+      if (canDeliver(entry)) { // the child may be passivated, or about to start
+        String child = RegistryKey.name(key);
+        wakeup
+            .nextTick(child, entry)
+            .ifPresent(tick -> waits.merge(
+                child, Duration.between(now, tick), BinaryOperator.minBy(Duration::compareTo)));
+      }
+    });
+    calls.oneWayReceivers().forEach(child -> waits.put(child, Duration.ZERO));
+    return waits;
   }
 
   /** Reads the whole registry, which also covers children that are passivated or failing over. */
   public Progress scan() {
-    long now = deliveries.clock().millis();
+    long now = host.deliveries().clock().millis();
     Map<String, ChildEntry> children = new HashMap<>();
     registry.listings().forEach(children::put);
     children.values().removeIf(entry -> !canDeliver(entry));
@@ -65,10 +90,7 @@ public record NodeDeliveryProbe(
     Map<String, ByteBuffer> ledgers = new HashMap<>();
     LongAccumulator nextDue = new LongAccumulator(Math::min, PendingWork.NEVER);
     children.forEach((key, entry) -> {
-      Snapshot record = registry
-          .readState(key, Consistency.ACKNOWLEDGED)
-          .map(state -> state.stateOf(entry.desired().startId()))
-          .orElse(Snapshot.NONE);
+      Snapshot record = registry.readRecord(key, entry.desired().startId());
       byte[] ledger = LedgerSection.of(record);
       if (ledger != null) {
         ledgers.put(key, ByteBuffer.wrap(ledger));
@@ -81,10 +103,10 @@ public record NodeDeliveryProbe(
         due.add(RegistryKey.name(key));
       }
     });
-    return new Progress(due, ledgers, deliveries.isIdle(), nextDue.get());
+    return new Progress(due, ledgers, host.deliveries().isIdle(), nextDue.get());
   }
 
-  static boolean canDeliver(ChildEntry entry) {
+  private static boolean canDeliver(ChildEntry entry) {
     return entry.isPassivated() || (entry.shouldRun() && !entry.isGivenUp());
   }
 }

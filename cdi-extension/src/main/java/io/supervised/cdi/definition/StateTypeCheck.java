@@ -1,4 +1,4 @@
-package io.supervised.engine.codec;
+package io.supervised.cdi.definition;
 
 import io.supervised.Child;
 import io.supervised.Keep;
