@@ -124,10 +124,20 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
 
   @Override
   public boolean performNow(Delivery call) {
-    if (!mayRunOnThisThread()) {
+    boolean concurrent = call.isConcurrent();
+    if (!mayRunOnThisThread() || !(concurrent ? mailbox.enterConcurrent() : mailbox.enter())) {
       return false;
     }
-    return call.isConcurrent() ? performConcurrent(call) : performExclusive(call);
+    try {
+      handle(call, false);
+    } finally {
+      if (concurrent) {
+        mailbox.leaveConcurrent();
+      } else {
+        mailbox.leave();
+      }
+    }
+    return true;
   }
 
   private boolean mayRunOnThisThread() {
@@ -196,30 +206,6 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     } catch (RuntimeException unknown) {
       return false; // the mailbox's handler must not throw
     }
-  }
-
-  private boolean performExclusive(Delivery call) {
-    if (!mailbox.enter()) {
-      return false;
-    }
-    try {
-      handle(call, false);
-    } finally {
-      mailbox.leave();
-    }
-    return true;
-  }
-
-  private boolean performConcurrent(Delivery call) {
-    if (!mailbox.enterConcurrent()) {
-      return false;
-    }
-    try {
-      handle(call, false);
-    } finally {
-      mailbox.leaveConcurrent();
-    }
-    return true;
   }
 
   /** Never throws, or the mailbox would stall. */
