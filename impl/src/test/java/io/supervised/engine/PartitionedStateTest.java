@@ -16,6 +16,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.directory.BeanChildren;
 import io.supervised.engine.testing.BackupCluster;
@@ -126,6 +127,25 @@ class PartitionedStateTest {
             () -> assertThat(problems(a)).singleElement().asString().contains("SUPV02400", "[b]"));
     start("b", single.with(disk("b")));
     assertRecovers(a);
+  }
+
+  @Test
+  void a_failover_needs_no_new_topology() {
+    ClusterSupervisor a = start("a", copies(2));
+    ClusterSupervisor b = start("b", copies(2));
+    fill(List.of(a, b));
+    ChildRegistry registry = NodePartition.freezeTopology(node(a));
+    long topology = registry.view().topology();
+
+    FaultInjection.crash(b);
+
+    await().atMost(SOON).untilAsserted(() -> {
+      assertThat(a.localChildren()).hasSameSizeAs(NAMES);
+      assertThat(NAMES)
+          .map(name -> registry.guard().confirmed(name, registry.view()))
+          .allMatch(view -> view.topology() == topology && view.members().size() == 1);
+    });
+    FaultInjection.crash(a); // a shutdown would wait for that topology
   }
 
   @Test

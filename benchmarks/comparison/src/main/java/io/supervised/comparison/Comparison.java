@@ -83,6 +83,9 @@ public final class Comparison {
       new Idleness(),
       new Crashes("crashes", Workload.PLAIN),
       new Crashes("durable-crashes", new Workload(Workload.Work.COUNTER, true, "")),
+      new Crashes(
+          "partitioned-crashes",
+          new Workload(Workload.Work.COUNTER, true, "", Workload.Setup.PARTITIONED)),
       new Changes(),
       new ColdStarts("cold", 1),
       new ColdStarts("cold-cluster", 3));

@@ -81,6 +81,12 @@ public final class DistributedCache implements PartitionedCache {
   }
 
   @Override
+  public Set<UUID> owners(int segment) {
+    ConsistentHash hash = topologyOf(cache).getReadConsistentHash();
+    return Set.copyOf(GridViews.uuids(hash.locateOwnersForSegment(segment)));
+  }
+
+  @Override
   public Map<String, byte[]> entries(int segment) {
     return copyOf(container, evicting, segment);
   }

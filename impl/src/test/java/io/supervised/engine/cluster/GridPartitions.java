@@ -79,6 +79,18 @@ public final class GridPartitions {
     assertThat(components.getClusterTopologyManager()).isSameAs(ignoring);
   }
 
+  /** Keeps a node from answering a new view with a new topology. */
+  public static void freezeTopology(Cluster node) {
+    Cache<?, ?> cache = FieldSupport.EXTRACTION.fieldValue("started", Cache.class, node.grid());
+    await().atMost(SOON).until(() -> GridViews.topologyOf(cache).getPendingCH() == null);
+    Object topologies =
+        GlobalComponentRegistry.of(cache.getCacheManager()).getClusterTopologyManager();
+    cache
+        .getCacheManager()
+        .removeListener(
+            FieldSupport.EXTRACTION.fieldValue("viewListener", Object.class, topologies));
+  }
+
   /** Installs a view without the other members. */
   public static void isolate(TestGrid grid) {
     isolate(grid.channel().raw());

@@ -94,7 +94,7 @@ final class ReplicaWorld {
 
   private void step() {
     SimulatedReplica node = any();
-    switch (random.nextInt(16)) {
+    switch (random.nextInt(20)) {
       case 0 -> evict(node);
       case 1 -> admit(node);
       case 2 -> formView(members);
@@ -110,6 +110,9 @@ final class ReplicaWorld {
           delayed.remove(random.nextInt(delayed.size())).run();
         }
       }
+      case 10, 11 -> reach(new TreeSet<>(members));
+      case 12 -> reach(new TreeSet<>(running.keySet()));
+      case 13 -> install(node.installed.among(chance(2) ? members : running.keySet(), ++views));
       default -> coordinate(node);
     }
     use();
@@ -187,12 +190,20 @@ final class ReplicaWorld {
       }
       owners.add(new TreeSet<>(chosen));
     }
-    Topology next = new Topology(new GridView(++views, Set.copyOf(nodes)), owners);
-    nodes.forEach(address -> nowOrLater(address, node -> {
-      if (node.view().topology() < next.view().topology()) {
-        node.install(next, chance(6));
-      }
-    }));
+    install(new Topology(new GridView(++views, Set.copyOf(nodes)), owners));
+  }
+
+  private void reach(Set<UUID> nodes) {
+    nodes.forEach(address -> nowOrLater(address, node -> node.reach(nodes)));
+  }
+
+  private void install(Topology next) {
+    new TreeSet<>(next.view().members())
+        .forEach(address -> nowOrLater(address, node -> {
+          if (node.view().topology() < next.view().topology()) {
+            node.install(next, chance(6));
+          }
+        }));
   }
 
   private void transfer(SimulatedReplica from, SimulatedReplica to, int segment) {
@@ -202,7 +213,7 @@ final class ReplicaWorld {
   }
 
   /** Returns whether all owners in the writer's view have applied the writes in that view. */
-  boolean replicate(SimulatedReplica writer, int segment, BitSet content) {
+  private boolean replicate(SimulatedReplica writer, int segment, BitSet content) {
     List<SimulatedReplica> reached =
         owners(writer, segment).filter(owner -> !faulty || !chance(20)).toList();
     reached.forEach(owner -> owner.served(segment).or(content));
@@ -213,11 +224,17 @@ final class ReplicaWorld {
   private Stream<SimulatedReplica> owners(SimulatedReplica node, int segment) {
     return node.topology.owners().get(segment).stream()
         .map(running::get)
-        .filter(owner -> owner != null && owner.view().equals(node.view()));
+        .filter(owner -> owner != null && owner.view().topology() == node.view().topology());
+  }
+
+  /** A write through the data grid waits for an unreachable owner. */
+  boolean rewrite(SimulatedReplica writer, int segment, BitSet content) {
+    return replicate(writer, segment, content)
+        && writer.view().members().containsAll(writer.installed.owners().get(segment));
   }
 
   boolean reload(SimulatedReplica node, int segment) {
-    return hasDatabase && replicate(node, segment, acknowledged.get(segment));
+    return hasDatabase && rewrite(node, segment, acknowledged.get(segment));
   }
 
   long digest(BitSet content) {
@@ -229,8 +246,14 @@ final class ReplicaWorld {
     int segment = random.nextInt(SEGMENTS);
     for (UUID address : members) {
       SimulatedReplica node = running.get(address);
-      if (node.state.serves(segment, node.view(), node.incarnation)) {
+      boolean serves = node.state.serves(segment, node.view(), node.incarnation);
+      if (serves) {
         owners(node, segment).forEach(owner -> checkCurrent(owner, segment));
+      } else if (node.state.hasCurrentCopy(segment, node.view(), node.incarnation)) {
+        checkCurrent(node, segment);
+      }
+      Set<UUID> owners = node.installed.owners().get(segment);
+      if (serves || node.state.keepsOwners(segment, node.view(), node.incarnation, owners)) {
         BitSet write = new BitSet();
         write.set(writes++);
         if (replicate(node, segment, write) && hasQuorum(node, node.view())) {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** A node of a {@link ReplicaWorld}. The content of a segment is the set of writes that it includes. */
 final class SimulatedReplica {
@@ -22,6 +24,14 @@ final class SimulatedReplica {
   record Topology(GridView view, List<Set<UUID>> owners) {
     static final Topology NONE =
         new Topology(GridView.NONE, Collections.nCopies(ReplicaWorld.SEGMENTS, Set.of()));
+
+    Topology among(Set<UUID> nodes, long id) {
+      UnaryOperator<Set<UUID>> remaining =
+          all -> new TreeSet<>(all.stream().filter(nodes::contains).toList());
+      return new Topology(
+          new GridView(id, remaining.apply(view.members())),
+          owners.stream().map(remaining).toList());
+    }
   }
 
   final UUID address;
@@ -29,6 +39,9 @@ final class SimulatedReplica {
   private final Map<Integer, BitSet> retained = new HashMap<>();
   NodeId incarnation;
   ReplicaState state;
+  Topology installed = Topology.NONE;
+
+  /** The installed topology without the unreachable nodes. */
   Topology topology = Topology.NONE;
 
   SimulatedReplica(int number) {
@@ -61,9 +74,18 @@ final class SimulatedReplica {
       if (owns(segment) && (wipe || !next.owners().get(segment).contains(address))) {
         retain(segment, served(segment), Set.of());
         served.remove(segment);
+      } else if (owns(segment)
+          && !installed.owners().get(segment).containsAll(next.owners().get(segment))) {
+        retain(segment, served(segment), Set.of());
       }
     }
+    installed = next;
     topology = next;
+  }
+
+  /** The channel's view changes, and the topology does not. */
+  void reach(Set<UUID> nodes) {
+    topology = installed.among(nodes, installed.view().topology());
   }
 
   void retain(int segment, BitSet writes, Set<ReplicaId> inherited) {

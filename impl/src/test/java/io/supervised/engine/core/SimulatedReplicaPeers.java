@@ -54,7 +54,7 @@ record SimulatedReplicaPeers(ReplicaWorld world, SimulatedReplica sender) implem
     return confirm(
         segments.keySet(),
         node -> segments.get(node.address).stream()
-            .allMatch(segment -> world.replicate(node, segment, node.held(segment))));
+            .allMatch(segment -> world.rewrite(node, segment, node.held(segment))));
   }
 
   @Override

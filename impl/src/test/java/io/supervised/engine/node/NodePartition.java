@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.cluster.GridPartitions;
 import io.supervised.engine.core.member.Member;
+import io.supervised.engine.registry.ChildRegistry;
 import java.util.List;
 
 /** A network partition between one node and all others. */
@@ -26,6 +27,12 @@ public final class NodePartition {
   /** See {@link GridPartitions#ignoreNextLeave}. */
   public static void ignoreNextLeave(Node coordinator) {
     GridPartitions.ignoreNextLeave(coordinator.parts.connections.cluster());
+  }
+
+  /** See {@link GridPartitions#freezeTopology}. Returns the node's registry. */
+  public static ChildRegistry freezeTopology(Node node) {
+    GridPartitions.freezeTopology(node.parts.connections.cluster());
+    return node.parts.registry;
   }
 
   public void heal() {

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * Lists, for each segment of a partitioned registry, the replicas that hold every acknowledged write.
  *
  * @param ballot of the {@link ReplicaRound} that made the table; the highest one is current
- * @param view the only view of the data grid for which the statuses hold
+ * @param view the view of the data grid for which the statuses were established
  * @param rows by segment
  */
 public record InSyncTable(long ballot, GridView view, List<Row> rows) {

@@ -54,11 +54,12 @@ public final class ReplicaRound {
   private Map<UUID, Report> reports = Map.of();
   private InSyncTable previous = InSyncTable.NONE;
   private long ballot;
+  private long lastPrepared;
 
   /**
    * Creates the round of a view.
    *
-   * @param owners by segment, the nodes that answer reads
+   * @param owners by segment, the reachable nodes that answer reads
    */
   public ReplicaRound(ReplicaPeers peers, GridView view, List<Set<UUID>> owners) {
     this.peers = peers;
@@ -85,6 +86,10 @@ public final class ReplicaRound {
     if (!prepare()) {
       return Outcome.UNFINISHED;
     }
+    if (previous.ballot() > lastPrepared) {
+      verified.clear(); // another round may have allowed writes while an owner was unreachable
+    }
+    lastPrepared = ballot;
     InSyncTable table = new InSyncTable(
         ballot, view, IntStream.range(0, owners.size()).mapToObj(this::row).toList());
     if (!isActive(table) && !publish(table)) {
@@ -114,6 +119,7 @@ public final class ReplicaRound {
     }
     return reports.keySet().equals(view.members())
         && reports.values().stream().allMatch(this::agrees)
+        && owners.stream().noneMatch(Set::isEmpty) // against segments without owners
         && owners.stream().allMatch(view.members()::containsAll)
         && (!isFirst() || owners.stream().allMatch(this::haveStarted))
         && peers.hasQuorum(view); // against tables of a minority

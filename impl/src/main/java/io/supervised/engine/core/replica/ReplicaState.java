@@ -46,8 +46,38 @@ public record ReplicaState(
   /** Whether a read that ran entirely in this view is current, and a write that did has reached all in-sync replicas. */
   public boolean serves(int segment, GridView view, NodeId self) {
     return active.is(segment, Status.AVAILABLE) // against unavailable segments
-        && active.view().equals(view) // against tables of another view
+        && isOnlyFor(view) // against tables of another view
         && incarnation.equals(self); // against tables from before an eviction
+  }
+
+  /** A view recurs if a node becomes reachable again, and others may have activated a table without it meanwhile. */
+  private boolean isOnlyFor(GridView view) {
+    return active.view().equals(view) && recorded.view().equals(view);
+  }
+
+  /**
+   * Whether this member's own copy is current in a view that has no table yet. A node retains a segment when it loses
+   * it or the segment gains an owner. Until then, each later table lists the node too, so each write has reached it.
+   */
+  public boolean hasCurrentCopy(int segment, GridView view, NodeId self) {
+    return active.is(segment, Status.AVAILABLE)
+        && active.replicas(segment).contains(id)
+        && !retained.containsKey(segment) // against copies that were displaced
+        && view.topology() >= active.view().topology()
+        && active.view().members().containsAll(view.members())
+        && incarnation.equals(self);
+  }
+
+  /**
+   * Whether a write in a view that has no table yet has reached all in-sync replicas. The segment has gained no owner,
+   * so it has the listed ones if it has as many.
+   *
+   * @param owners the nodes that answer reads, in that view or a later one; must be read before this state
+   */
+  public boolean keepsOwners(int segment, GridView view, NodeId self, Set<UUID> owners) {
+    long reached = owners.stream().filter(view.members()::contains).count();
+    return hasCurrentCopy(segment, view, self)
+        && reached == active.replicas(segment).size(); // against skipping a listed replica
   }
 
   /** The replicas for which this node answers in a segment. */

@@ -1,8 +1,10 @@
 package io.supervised.engine.registry.replica;
 
+import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.replica.InSyncTable;
 import io.supervised.engine.core.replica.InSyncTable.Status;
+import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.log.RegistryLog;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Applies the active {@link InSyncTable} to reads and writes, and reports lost segments. Thread-safe. */
@@ -41,7 +44,7 @@ final class InSyncGuard implements ReplicaGuard {
     try {
       while (!lost.contains(segment) && System.nanoTime() - deadline < 0) {
         GridView view = local.view();
-        if (serves(segment, view)) {
+        if (serves(segment, view) || hasCurrentCopy(segment, view)) {
           T result = read.get();
           if (view.hasLastedUntil(local.view())) {
             return result;
@@ -76,6 +79,18 @@ final class InSyncGuard implements ReplicaGuard {
     return local.state().serves(segment, view, context.self().id());
   }
 
+  /** An owner reads its own copy, so the children of a dead node can start before the next round. */
+  private boolean hasCurrentCopy(int segment, GridView view) {
+    State now = context.state().get();
+    return WriteRule.mayRecordReplicas(now, view)
+        && local.state().hasCurrentCopy(segment, view, now.id());
+  }
+
+  private boolean keepsOwners(int segment, GridView view) {
+    Set<UUID> owners = local.cache().owners(segment);
+    return local.state().keepsOwners(segment, view, context.self().id(), owners);
+  }
+
   @Override
   public Set<Integer> lost() {
     return lost;
@@ -89,7 +104,10 @@ final class InSyncGuard implements ReplicaGuard {
   /** The holder repeats a write that has ended in a view without members. */
   @Override
   public GridView confirmed(String key, GridView view) {
-    return isStarting() || serves(context.segmentOf().applyAsInt(key), view) ? view : GridView.NONE;
+    int segment = context.segmentOf().applyAsInt(key);
+    return isStarting() || serves(segment, view) || keepsOwners(segment, view)
+        ? view
+        : GridView.NONE;
   }
 
   /** Called after a table was activated. */

@@ -14,6 +14,9 @@ public interface PartitionedCache {
   /** By segment, the nodes that answer reads. */
   List<Set<UUID>> owners();
 
+  /** The same for one segment. */
+  Set<UUID> owners(int segment);
+
   /** Returns a snapshot of this node's entries of a segment, without loading evicted ones. */
   Map<String, byte[]> entries(int segment);
 
@@ -34,7 +37,7 @@ public interface PartitionedCache {
     /** A new topology is about to be installed. */
     void changing();
 
-    /** The cache may discard or overwrite these entries, given by segment. */
+    /** The cache may discard or overwrite these segments, because this node loses them or they gain an owner. */
     void retain(Map<Integer, Map<String, byte[]>> segments);
 
     /** The topology is installed, and segments that the node no longer owns are removed. */

@@ -14,7 +14,9 @@ import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.registry.log.RegistryLog;
 import java.time.Duration;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link ReplicaRound} for each view and epoch while this node is the leader, and when an operator accepts a loss. Thread-safe. */
@@ -91,7 +93,7 @@ final class ReplicaCoordinator {
       round = new ReplicaRound(
           new RemoteReplicas(context, channel, store, node -> view.hasLastedUntil(local.view())),
           view,
-          local.cache().owners());
+          local.cache().owners().stream().map(all -> reachable(all, view)).toList());
       epoch = current;
       outcome = Outcome.UNFINISHED;
     }
@@ -109,6 +111,13 @@ final class ReplicaCoordinator {
     RegistryLog.REPLICA_LOG.debugf(
         "node '%s': round in topology %d is %s", context.node(), view.topology(), outcome);
     return true;
+  }
+
+  /** A dead node leaves the view long before it leaves the topology. */
+  private Set<UUID> reachable(Set<UUID> owners, GridView view) {
+    return owners.stream()
+        .filter(node -> view.members().contains(node) || context.connected().test(node))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the segments that were lost, once they are available. Segments that are lost later are not affected. */
