@@ -63,7 +63,7 @@ public final class LargeReturnMeasurement {
             Account.class,
             Document.class)) {
       LargeReturnMeasurement run =
-          new LargeReturnMeasurement(network, line.number("children", 100_000, 1));
+          new LargeReturnMeasurement(network, line.number("children", 100_000, 100));
       run.fill(processes);
       long slowest = 0;
       for (int round = line.number("rounds", 3, 1); round > 0; round--) {
@@ -123,6 +123,10 @@ public final class LargeReturnMeasurement {
   /** Returns how many milliseconds it took until these nodes were balanced and ran all children. */
   private long awaitAllChildren(List<AppProcess> members) {
     long begun = System.nanoTime();
+    // The cluster also counts as balanced while a node has yet to receive the entries.
+    for (AppProcess node : members) {
+      AppCluster.await("children on " + node.name(), () -> Long.parseLong(node.ask("active")) > 0);
+    }
     AppCluster.awaitBalanced(members);
     AppCluster.await("all children", () -> {
       long active = 0;

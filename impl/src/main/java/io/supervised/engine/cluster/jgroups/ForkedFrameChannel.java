@@ -2,6 +2,7 @@ package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.cluster.log.ClusterLog;
+import io.supervised.engine.cluster.patch.GridMembership;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -50,7 +51,7 @@ public final class ForkedFrameChannel implements FrameChannel {
   }
 
   public void open(Receiver receiver) {
-    fork.setReceiver(new ForwardingReceiver(receiver));
+    fork.setReceiver(new ForwardingReceiver(receiver, membership));
     try {
       fork.connect(NAME);
     } catch (Exception failed) {
@@ -128,8 +129,16 @@ public final class ForkedFrameChannel implements FrameChannel {
   }
 
   /** Forwards incoming frames, preserving the order of each sender. */
-  private record ForwardingReceiver(FrameChannel.Receiver receiver)
+  private record ForwardingReceiver(FrameChannel.Receiver receiver, GMS membership)
       implements org.jgroups.Receiver {
+
+    /** The application's channel keeps its own settings. */
+    @Override
+    public void viewAccepted(View view) {
+      if (membership instanceof GridMembership) {
+        MergeWaits.shorten(membership, view);
+      }
+    }
 
     @Override
     public void receive(Message message) {
