@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.infinispan.Cache;
 import org.infinispan.commands.topology.CacheLeaveCommand;
@@ -72,12 +71,8 @@ public final class DistributedCache implements PartitionedCache {
 
   @Override
   public List<Set<UUID>> owners() {
-    ConsistentHash hash = topologyOf(cache).getReadConsistentHash();
-    return IntStream.range(0, hash.getNumSegments())
-        .mapToObj(segment -> hash.locateOwnersForSegment(segment).stream()
-            .map(GridViews::uuid)
-            .collect(Collectors.toSet()))
-        .toList();
+    int segments = topologyOf(cache).getReadConsistentHash().getNumSegments();
+    return IntStream.range(0, segments).mapToObj(this::owners).toList();
   }
 
   @Override

@@ -1,14 +1,11 @@
 package io.supervised.engine.cluster.jgroups;
 
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.MergeView;
 import org.jgroups.View;
-import org.jgroups.protocols.FlowControl;
 import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.UFC;
 import org.jgroups.protocols.pbcast.GMS;
-import org.jgroups.stack.ProtocolStack;
 
 /**
  * Ends two waits of a node that returns before it has noticed its exclusion, through the management methods of JGroups.
@@ -35,10 +32,10 @@ final class MergeWaits {
     boolean joins = view instanceof MergeView && !membership.getAddress().equals(view.getCoord());
     membership.setViewAckCollectionTimeout(joins ? 1 : ACKNOWLEDGEMENT_MILLIS);
     if (view instanceof MergeView) {
-      ProtocolStack stack = membership.getProtocolStack();
-      List<FlowControl> flows =
-          List.of(stack.findProtocol(UFC.class), stack.findProtocol(MFC.class));
-      Runnable refill = () -> flows.forEach(FlowControl::unblock);
+      Runnable refill = () -> {
+        membership.getProtocolStack().<UFC>findProtocol(UFC.class).unblock();
+        membership.getProtocolStack().<MFC>findProtocol(MFC.class).unblock();
+      };
       refill.run();
       var unused = membership
           .getTransport()
