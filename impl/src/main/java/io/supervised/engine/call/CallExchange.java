@@ -321,7 +321,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     private CallFrame frame(@Nullable Object value) {
       try {
         return new CallFrame.Returned(
-            id, CallFrame.Bytes.of(codec.encode(new Object[] {value}, "result")));
+            id, CallFrame.Bytes.of(codec.encodeForWire(new Object[] {value}, "result")));
       } catch (SerializationException failure) {
         return new CallFrame.Unsendable(
             id, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());

@@ -82,7 +82,7 @@ final class PendingCall {
     this.createdAt = node.now() - call.waitedNanos();
     this.timeoutNanos = CallOptions.nanos(requireNonNull(call.within()));
     if (!local) {
-      byte[] encoded = codec.encode(call.arguments(), ARGUMENT);
+      byte[] encoded = codec.encodeForWire(call.arguments(), ARGUMENT);
       this.values = null;
       this.bytes = encoded;
       size += encoded.length;
@@ -123,7 +123,7 @@ final class PendingCall {
   byte[] encodedArguments() {
     byte[] encoded = bytes;
     if (encoded == null) {
-      encoded = codec.encode(requireNonNull(values), ARGUMENT);
+      encoded = codec.encodeForWire(requireNonNull(values), ARGUMENT);
       bytes = encoded;
     }
     return encoded;

@@ -4,11 +4,11 @@ import io.supervised.SerializationException;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.engine.codec.allow.AllowList;
+import io.supervised.engine.codec.tagged.FlatCollection;
 import io.supervised.engine.codec.tagged.TaggedReader;
 import io.supervised.engine.codec.tree.CarriedFields;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -133,6 +133,14 @@ public final class Codec {
     return valueCodec.write(values, label);
   }
 
+  /** As {@link #encode}, for bytes that are sent to a member, and neither stored nor compared. */
+  public byte[] encodeForWire(@Nullable Object[] values, String label) {
+    FieldFormat format = valueCodec.byField();
+    boolean flat = context.formats().allows(FlatCollection.LEVEL);
+    return encode(
+        flat && format != null ? format.flatten(values, false, size -> {}) : values, label);
+  }
+
   /**
    * Decodes values.
    *
@@ -141,8 +149,8 @@ public final class Codec {
    *     {@code encode}
    */
   public @Nullable Object[] decode(byte[] bytes, int offset, int length, String label) {
-    Objects.checkFromIndexSize(offset, length, bytes.length);
-    return valueCodec.read(new TaggedReader(bytes, offset, length), label, null, false);
+    return valueCodec.read(
+        new TaggedReader(bytes, offset, length), label, null, false, field -> {});
   }
 
   /**
@@ -152,10 +160,14 @@ public final class Codec {
    */
   public @Nullable Object[] decode(
       byte[] bytes, int offset, int length, String label, Consumer<List<String>> guard) {
-    Objects.checkFromIndexSize(offset, length, bytes.length);
+    TaggedReader in = new TaggedReader(bytes, offset, length);
     List<String> dropped = new ArrayList<>();
-    @Nullable
-    Object[] values = valueCodec.read(new TaggedReader(bytes, offset, length), label, dropped::add);
+    Consumer<StateSerialization.FieldChange> changes = change -> {
+      if (change.removed()) {
+        dropped.add(change.path());
+      }
+    };
+    @Nullable Object[] values = valueCodec.read(in, label, changes, false, dropped::add);
     if (!dropped.isEmpty()) {
       guard.accept(dropped);
     }
@@ -185,7 +197,6 @@ public final class Codec {
    * @throws SerializationException if the bytes were not produced by {@code encodeThrown}
    */
   public Throwable decodeThrown(byte[] bytes, int offset, int length, String node) {
-    Objects.checkFromIndexSize(offset, length, bytes.length);
     List<StackTraceElement> here =
         Stream.of(new Throwable().getStackTrace()).skip(1).toList();
     return thrownReader.read(new TaggedReader(bytes, offset, length), node, here);
@@ -212,6 +223,11 @@ public final class Codec {
   public @Nullable Object[] isolateAll(@Nullable Object[] values, String label, IntConsumer sizes) {
     for (Object value : values) {
       if (!immutability.isImmutable(value, sizes)) {
+        FieldFormat format = valueCodec.byField();
+        @Nullable Object[] copies = format == null ? values : format.flatten(values, true, sizes);
+        if (copies != values) {
+          return copies;
+        }
         byte[] bytes = encode(values, label);
         sizes.accept(bytes.length);
         return decode(bytes, 0, bytes.length, label);

@@ -1,5 +1,6 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -13,7 +14,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +30,8 @@ record ImmutabilityCheck(CodecContext context, int maxStringLength) {
 
   /** Matched exactly, because some of these classes could have mutable subclasses. */
   private static final Set<Class<?>> TYPES = Set.of(
-      Boolean.class,
-      Byte.class,
-      Character.class,
-      Short.class,
-      Integer.class,
-      Long.class,
-      Float.class,
-      Double.class,
       BigDecimal.class,
       BigInteger.class,
-      UUID.class,
       URI.class,
       Locale.class,
       Currency.class,
@@ -57,14 +48,16 @@ record ImmutabilityCheck(CodecContext context, int maxStringLength) {
     if (value instanceof String text) {
       sizes.accept(text.length());
       return text.length() <= maxStringLength;
-    } else if (value == null || TYPES.contains(value.getClass())) {
+    } else if (value instanceof Optional<?> optional) {
+      return depth > 0 && isImmutable(optional.orElse(null), depth - 1, sizes);
+    } else if (value == null
+        || TaggedWriter.hasShortForm(value)
+        || TYPES.contains(value.getClass())) {
       return true;
     } else if (context.references().of(value) != null) {
       return context.references().stubFor(value) == value;
     } else if (value instanceof Enum<?> constant) {
       return context.allowed().allows(constant.getDeclaringClass());
-    } else if (value instanceof Optional<?> optional) {
-      return depth > 0 && isImmutable(optional.orElse(null), depth - 1, sizes);
     } else if (value instanceof Record) {
       return depth > 0
           && context.allowed().allows(value.getClass())

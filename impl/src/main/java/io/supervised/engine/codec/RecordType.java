@@ -69,13 +69,9 @@ record RecordType(RecordShape shape, List<Method> accessors) {
     @Nullable Object[] arguments = new @Nullable Object[types.length];
     for (int i = 0; i < types.length; i++) {
       int at = List.of(names).indexOf(shape.names()[i]);
-      arguments[i] = at < 0 ? defaultValue(types[i]) : values[at];
+      arguments[i] = at < 0 ? Array.get(Array.newInstance(types[i], 1), 0) : values[at];
     }
     return arguments;
-  }
-
-  private static @Nullable Object defaultValue(Class<?> type) {
-    return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
   }
 
   static InvalidObjectException failure(Class<?> type, String action, Exception reason) {

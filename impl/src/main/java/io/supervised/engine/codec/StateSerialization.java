@@ -126,7 +126,7 @@ public record StateSerialization(Codec codec) {
   /** As {@link Codec#decode}, for a frame that another release may have written: a value can be a {@link MissingClass}. */
   public @Nullable Object[] decode(byte[] frame, String path, Consumer<FieldChange> changes) {
     return new ValueCodec(codec.context(), maxBytes(), null)
-        .read(new TaggedReader(frame, 0, frame.length), path, changes, true);
+        .read(new TaggedReader(frame, 0, frame.length), path, changes, true, field -> {});
   }
 
   public SerializationException notAllowed(Class<?> type, String path) {

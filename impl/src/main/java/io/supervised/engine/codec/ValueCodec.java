@@ -7,13 +7,17 @@ import io.supervised.engine.codec.StateSerialization.FieldChange;
 import io.supervised.engine.codec.allow.ContainerBoundTypes;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.engine.codec.tagged.BoundedOutput;
+import io.supervised.engine.codec.tagged.FlatCollection;
+import io.supervised.engine.codec.tagged.Tag;
 import io.supervised.engine.codec.tagged.TaggedReader;
 import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +37,6 @@ record ValueCodec(
   /** Writes all values that have a short form; the indexes of the others are returned. */
   private BitSet writeShortForms(@Nullable Object[] values, String label, BoundedOutput bytes) {
     TaggedWriter out = new TaggedWriter(bytes);
-    boolean alone = countWithoutShortForm(values) == 1;
     BitSet objects = new BitSet();
     int at = 0;
     try {
@@ -42,7 +45,9 @@ record ValueCodec(
         Object value = values[at];
         if (TaggedWriter.hasShortForm(value)) {
           out.value(value);
-        } else if (alone && value instanceof byte[] array) {
+        } else if (value instanceof FlatCollection collection) {
+          out.collection(collection);
+        } else if (value instanceof byte[] array && isOnlyObject(values)) {
           out.bytes(array); // no other value can share it
         } else {
           out.object();
@@ -59,26 +64,24 @@ record ValueCodec(
     return objects;
   }
 
-  private static long countWithoutShortForm(@Nullable Object[] values) {
-    int unknown = 0;
+  private static boolean isOnlyObject(@Nullable Object[] values) {
+    int objects = 0;
     for (Object value : values) {
-      if (!TaggedWriter.hasShortForm(value)) {
-        unknown++;
-      }
+      objects += TaggedWriter.hasShortForm(value) ? 0 : 1;
     }
-    return unknown;
+    return objects == 1;
   }
 
   private boolean writeByField(
       @Nullable Object[] values, BitSet objects, String label, BoundedOutput bytes) {
-    byte[] document = byField == null
-        ? null
-        : byField.write(
-            objects.stream()
-                .mapToObj(at -> ObjectPath.start(label, at, values.length))
-                .toList(),
-            objects.stream().mapToObj(at -> values[at]).toArray(),
-            bytes.remaining());
+    List<String> names = new ArrayList<>();
+    List<@Nullable Object> marked = new ArrayList<>();
+    for (int at = objects.nextSetBit(0); at >= 0; at = objects.nextSetBit(at + 1)) {
+      names.add(ObjectPath.start(label, at, values.length));
+      marked.add(values[at]);
+    }
+    byte[] document =
+        byField == null ? null : byField.write(names, marked.toArray(), bytes.remaining());
     if (document == null) {
       return false;
     }
@@ -148,25 +151,10 @@ record ValueCodec(
    *
    * @param changes receives the differences of Java-serialized classes; null if they do not matter
    * @param stored whether a value whose class is missing becomes a {@code MissingClass}
+   * @param dropped receives the path of each field of a document that the classes of this node lack
    */
   @Nullable
   Object[] read(
-      TaggedReader in, String label, @Nullable Consumer<FieldChange> changes, boolean stored) {
-    return read(in, label, changes, stored, field -> {});
-  }
-
-  /** Reads a frame, and passes the path of each field that the classes of this node lack to {@code dropped}. */
-  @Nullable
-  Object[] read(TaggedReader in, String label, Consumer<String> dropped) {
-    Consumer<FieldChange> changes = change -> {
-      if (change.removed()) {
-        dropped.accept(change.path());
-      }
-    };
-    return read(in, label, changes, false, dropped);
-  }
-
-  private @Nullable Object[] read(
       TaggedReader in,
       String label,
       @Nullable Consumer<FieldChange> changes,
@@ -200,12 +188,13 @@ record ValueCodec(
   }
 
   /** Reads all values that have a short form; the indexes of the others are returned. */
-  private static BitSet readShortForms(TaggedReader in, @Nullable Object[] values)
-      throws IOException {
+  private BitSet readShortForms(TaggedReader in, @Nullable Object[] values) throws IOException {
     BitSet objects = new BitSet();
     for (int i = 0; i < values.length; i++) {
-      if (in.isObject()) {
+      if (in.consumes(Tag.OBJECT)) {
         objects.set(i);
+      } else if (byField != null && in.consumes(Tag.COLLECTION)) {
+        values[i] = byField.restore(in.collection());
       } else {
         values[i] = in.value();
       }

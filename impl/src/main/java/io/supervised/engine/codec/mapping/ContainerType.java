@@ -291,17 +291,21 @@ public record ContainerType(
    * concurrent changes of others.
    */
   static List<@Nullable Object> elements(Object container) {
+    List<@Nullable Object> elements = new ArrayList<>(1 + size(container));
     if (container instanceof Map<?, ?> map) {
-      List<@Nullable Object> entries = new ArrayList<>(1 + 2 * map.size());
       map.forEach((key, value) -> {
-        entries.add(key);
-        entries.add(value);
+        elements.add(key);
+        elements.add(value);
       });
-      return entries;
+    } else {
+      ((Collection<?>) container).forEach(elements::add);
     }
-    List<@Nullable Object> elements = new ArrayList<>(1 + ((Collection<?>) container).size());
-    ((Collection<?>) container).forEach(elements::add);
     return elements;
+  }
+
+  /** The number of {@link #elements}. */
+  static int size(Object container) {
+    return container instanceof Map map ? 2 * map.size() : ((Collection) container).size();
   }
 
   private static boolean hasAccessOrder(LinkedHashMap<?, ?> map) {

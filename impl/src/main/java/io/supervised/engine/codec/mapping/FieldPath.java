@@ -21,7 +21,7 @@ public final class FieldPath {
   private final int depth;
   private static final int MAX_KEY = 40;
 
-  private int index;
+  int index;
   private @Nullable Object key;
 
   public FieldPath(@Nullable FieldPath parent, Shape shape) {

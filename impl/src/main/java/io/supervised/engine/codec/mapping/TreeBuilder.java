@@ -15,10 +15,8 @@ import io.supervised.engine.codec.tree.TreeNode;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * node. Throws a {@link SerializationException} with the field path for whatever could not be restored.
  */
 public final class TreeBuilder {
-  /** Bounds the recursion: a node beyond so many references is converted after the stack has unwound. */
+  /** Bounds the recursion of wrappers: a node beyond so many references is converted after all nearer ones. */
   private static final int MAX_RECURSION = 128;
 
   private final BeanSchema schema;
@@ -36,13 +34,16 @@ public final class TreeBuilder {
   private final RestoreCheck check;
   private @Nullable ObjectGraph graph;
   private long size;
-  private int recursion;
+  private final Deque<OpenNode> open = new ArrayDeque<>(4);
   private @Nullable Deque<Runnable> deferred;
 
   /** Why the tree does not reproduce the references; null if it does. */
   private @Nullable String obstacle;
 
   private Cycles.@Nullable BackReference cycle;
+
+  /** A node whose values are being converted, up to the position of its path. */
+  private record OpenNode(TreeNode node, FieldPath path, boolean hashed) {}
 
   public TreeBuilder(BeanSchema schema, StateSerialization serialization) {
     this.schema = schema;
@@ -136,31 +137,40 @@ public final class TreeBuilder {
 
   /** Replaces the objects in a node by their nodes. */
   private TreeNode convert(TreeNode node, @Nullable FieldPath parent) {
-    if (parent != null && recursion == MAX_RECURSION) {
+    return complete(open.size(), begin(node, parent, false));
+  }
+
+  /** Leaves the objects in a node to {@link #complete}. The JIT compiler would spend seconds on a recursion. */
+  private TreeNode begin(TreeNode node, @Nullable FieldPath parent, boolean hashed) {
+    int first = ValueType.skipLeaves(node.values(), 0, 1);
+    if (parent != null && open.size() == MAX_RECURSION) {
       FieldPath position = parent.fixed();
       deferred = deferred == null ? new ArrayDeque<>() : deferred;
       deferred.add(() -> convert(node, position));
-      return node;
+      first = node.values().length;
     }
-    recursion++;
-    @Nullable Object[] values = node.values();
-    FieldPath path = null;
-    for (int at = 0; at < values.length; at++) {
-      if (!ValueType.isLeaf(values[at])) {
-        path = path == null ? new FieldPath(parent, node.shape()) : path;
-        values[at] = nodeOf(
-            requireNonNull(values[at]),
-            path.at(at, isMapValueOfCall(node, at) ? values[at - 1] : null));
-      }
+    if (hashed || first < node.values().length) {
+      open.push(new OpenNode(node, new FieldPath(parent, node.shape()).at(first - 1), hashed));
     }
-    recursion--;
     return node;
   }
 
-  private boolean isMapValueOfCall(TreeNode node, int at) {
-    return node.kind() == NodeKind.MAP
-        && (at - node.shape().fields().size()) % 2 == 1
-        && !schema.isStored();
+  /** Converts the open nodes beyond a depth, depth first, and returns {@code result}. */
+  private TreeNode complete(int depth, TreeNode result) {
+    while (open.size() > depth) {
+      OpenNode top = open.element();
+      @Nullable Object[] values = top.node().values();
+      int at = ValueType.skipLeaves(values, top.path().index + 1, 1);
+      if (at < values.length) {
+        boolean namesKeys = top.node().kind() == NodeKind.MAP && !schema.isStored();
+        int element = at - top.node().shape().fields().size();
+        Object key = namesKeys && element % 2 == 1 ? values[at - 1] : null;
+        values[at] = nodeOf(requireNonNull(values[at]), top.path().at(at, key));
+      } else if (open.pop().hashed()) {
+        graph().sortLater(top.node());
+      }
+    }
+    return result;
   }
 
   private void convertDeferred() {
@@ -170,7 +180,7 @@ public final class TreeBuilder {
   }
 
   public TreeNode node(Object object, FieldPath path) {
-    TreeNode node = nodeOf(object, path);
+    TreeNode node = complete(open.size(), nodeOf(object, path));
     convertDeferred();
     return node;
   }
@@ -211,17 +221,17 @@ public final class TreeBuilder {
       throw EvolutionLog.LOG.adapterFailed(
           object.getClass().getTypeName(), path.toString(), failed, failed);
     }
-    return convert(adapter.identity().test(object) ? graph().add(object, node) : node, path);
+    return begin(adapter.identity().test(object) ? graph().add(object, node) : node, path, false);
   }
 
   private TreeNode unadapted(Object object, FieldPath path) {
     return switch (schema.model(object.getClass()).shape().kind()) {
       case OBJECT -> fields(object, allowed(object.getClass(), path), path);
+      // A call serializes primitives, which avoids boxing; no release converts its values.
       case LIST ->
         schema.isStored() || object instanceof Object[]
             ? array(object, allowed(object.getClass(), path), path)
-            : serialized(
-                object, path); // avoids boxing, and no release converts the values of a call
+            : serialized(object, path);
       default -> serialized(object, path);
     };
   }
@@ -243,7 +253,7 @@ public final class TreeBuilder {
     }
     TreeNode node = new TreeNode(wrapper.shape(), wrapper.unwrap().apply(object));
     if (wrapper.isOptional()) {
-      return convert(node, path);
+      return begin(node, path, false);
     }
     if (object instanceof Set && !(object instanceof SortedSet)) {
       graph().view(object, path);
@@ -266,18 +276,17 @@ public final class TreeBuilder {
       values[at] = model.get(at, object);
     }
     check.object(model, values, path);
-    return convert(graph().add(object, new TreeNode(model.shape(), values)), path);
+    return begin(graph().add(object, new TreeNode(model.shape(), values)), path, false);
   }
 
   private TreeNode array(Object array, ClassModel model, FieldPath path) {
     Object[] values = new Object[count(Array.getLength(array))];
     Arrays.setAll(values, at -> Array.get(array, at));
-    return convert(graph().add(array, new TreeNode(model.shape(), values)), path);
+    return begin(graph().add(array, new TreeNode(model.shape(), values)), path, false);
   }
 
   private TreeNode container(Object container, ContainerType type, FieldPath path) {
-    var unused = count(
-        container instanceof Map<?, ?> map ? 2 * map.size() : ((Collection<?>) container).size());
+    var unused = count(ContainerType.size(container));
     List<@Nullable Object> values = ContainerType.elements(container);
     check.keys(container, values);
     if (!type.shape().fields().isEmpty()) {
@@ -296,11 +305,7 @@ public final class TreeBuilder {
     if (values.isEmpty() && type.freeze() != null) {
       return node; // unrelated fields share the JDK's empty constants
     }
-    convert(graph().add(container, node), path);
-    if (type.hashed()) {
-      graph().sortLater(node);
-    }
-    return node;
+    return begin(graph().add(container, node), path, type.hashed());
   }
 
   private TreeNode serialized(Object object, FieldPath path) {
@@ -308,15 +313,13 @@ public final class TreeBuilder {
     if (copy != null) {
       graph().view(object, path);
       graph().copy(copy);
-      return graph().add(object, nodeOf(copy, path));
+      return graph().add(object, complete(open.size(), nodeOf(copy, path)));
     }
     byte[] bytes = serialization.encode(
         object, path.toString(), inner -> graph().serialized(inner, object, path));
     var unused = count(bytes.length);
-    return graph()
-        .add(
-            object,
-            new TreeNode(schema.model(object.getClass()).serializedShape(), frame(bytes), 0));
+    Shape shape = schema.model(object.getClass()).serializedShape();
+    return graph().add(object, new TreeNode(shape, frame(bytes), 0));
   }
 
   private int count(int values) {

@@ -163,6 +163,15 @@ public record ValueType(
             || value instanceof Float;
   }
 
+  /** The first index, in steps from a start, whose value is no leaf; the length if there is none. */
+  static int skipLeaves(@Nullable Object[] values, int start, int step) {
+    int at = start;
+    while (at < values.length && isLeaf(values[at])) {
+      at += step;
+    }
+    return at;
+  }
+
   private static boolean isWellFormed(String text) {
     for (int at = 0; at < text.length(); at++) {
       if (Character.isSurrogate(text.charAt(at))) {

@@ -24,5 +24,8 @@ public final class Tag {
   /** The value is the next object of the stream at the end of the frame. */
   public static final byte OBJECT = 17;
 
+  /** A {@link FlatCollection}: its type, the number of values, and their short forms. Never stored. */
+  public static final byte COLLECTION = 18;
+
   private Tag() {}
 }

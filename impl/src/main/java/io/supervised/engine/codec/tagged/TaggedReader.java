@@ -22,14 +22,10 @@ public final class TaggedReader {
     this.in = ByteBuffer.wrap(bytes, offset, length);
   }
 
-  /** Whether the next value is in the stream at the end of the frame; if so, consumes its marker. */
-  public boolean isObject() throws IOException {
+  /** Whether the next value has a tag; if so, consumes the tag. */
+  public boolean consumes(byte tag) throws IOException {
     require(1);
-    if (in.get(in.position()) != Tag.OBJECT) {
-      return false;
-    }
-    in.get();
-    return true;
+    return in.get(in.position()) == tag && in.get() == tag;
   }
 
   public @Nullable Object value() throws IOException {
@@ -45,7 +41,7 @@ public final class TaggedReader {
       case Tag.LONG -> in.getLong();
       case Tag.FLOAT -> in.getFloat();
       case Tag.DOUBLE -> in.getDouble();
-      case Tag.LATIN1_TEXT -> new String(array(size(1)), StandardCharsets.ISO_8859_1);
+      case Tag.LATIN1_TEXT -> latin1(size(1));
       case Tag.UTF16_TEXT -> utf16(size(2));
       case Tag.BYTES -> array(size(1));
       case Tag.UUID -> new UUID(in.getLong(), in.getLong());
@@ -54,6 +50,16 @@ public final class TaggedReader {
       case Tag.OPTIONAL -> Optional.ofNullable(value());
       default -> throw new StreamCorruptedException("a value with the tag " + tag);
     };
+  }
+
+  /** Reads what follows {@link Tag#COLLECTION}. */
+  public FlatCollection collection() throws IOException {
+    int type = get();
+    @Nullable Object[] values = new Object[size(1)];
+    for (int at = 0; at < values.length; at++) {
+      values[at] = value();
+    }
+    return new FlatCollection(type, values);
   }
 
   public <T> T value(Class<T> type) throws IOException {
@@ -113,10 +119,17 @@ public final class TaggedReader {
     return array;
   }
 
+  private String latin1(int length) {
+    return new String(in.array(), skip(length), length, StandardCharsets.ISO_8859_1);
+  }
+
   private String utf16(int length) {
-    String text = in.slice().asCharBuffer().limit(length).toString();
-    in.position(in.position() + 2 * length);
-    return text;
+    return in.slice(skip(2 * length), 2 * length).asCharBuffer().toString();
+  }
+
+  /** Returns the index of the skipped bytes in the array. */
+  private int skip(int length) {
+    return in.position(in.position() + length).position() - length;
   }
 
   private void require(long bytes) throws IOException {

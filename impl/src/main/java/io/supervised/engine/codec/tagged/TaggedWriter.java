@@ -69,6 +69,14 @@ public final class TaggedWriter {
     tag(Tag.OBJECT);
   }
 
+  public void collection(FlatCollection collection) throws IOException {
+    tag(Tag.COLLECTION).writeByte(collection.type());
+    size(collection.values().length);
+    for (Object element : collection.values()) {
+      value(element);
+    }
+  }
+
   public void bytes(byte[] array) throws IOException {
     tag(Tag.BYTES);
     size(array.length);

@@ -68,11 +68,11 @@ public final class Fingerprints {
     int width = node.kind() == NodeKind.MAP ? 2 : 1;
     @Nullable Object[] unsorted = node.values().clone();
     SortKey[] keys = new SortKey[unsorted.length / width];
-    Arrays.setAll(
-        keys,
-        at -> unsorted[at * width] instanceof String text
-            ? new SortKey(text, 0, at)
-            : new SortKey("", of(unsorted[at * width]), at));
+    for (int at = 0; at < keys.length; at++) {
+      Object key = unsorted[at * width];
+      keys[at] =
+          key instanceof String text ? new SortKey(text, 0, at) : new SortKey("", of(key), at);
+    }
     Arrays.sort(keys);
     for (int at = 0; at < keys.length; at++) {
       System.arraycopy(unsorted, keys[at].index() * width, node.values(), at * width, width);
