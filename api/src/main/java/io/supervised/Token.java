@@ -1,5 +1,8 @@
 package io.supervised;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The fencing token of one activation of a child: of two activations of the same name, the later one has the greater
  * token. A resource that remembers the greatest token it has seen, and refuses smaller ones, is safe from a holder that
@@ -25,6 +28,16 @@ public record Token(long round, String proposer, long grant, long restart)
       order = Long.compare(grant, other.grant);
     }
     return order != 0 ? order : Long.compare(restart, other.restart);
+  }
+
+  /** Compares all components, as any record does, but without method handles, which are slow in a new JVM. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Token token
+        && round == token.round
+        && grant == token.grant
+        && restart == token.restart
+        && Objects.equals(proposer, token.proposer);
   }
 
   /** Returns the usual text of a record. It is built directly for speed, because each log message of a child includes it. */

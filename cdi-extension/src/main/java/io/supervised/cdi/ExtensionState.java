@@ -77,7 +77,7 @@ final class ExtensionState {
     if (deployment.isSupervised(type)) {
       points.takeOver(real);
       event.setInjectionTarget(
-          new StubbingTarget<>(type, real, runtime.frames(), () -> runtime.stub(type), shown));
+          new StubbingTarget<>(annotated, real, runtime.frames(), () -> runtime.stub(type), shown));
     } else if (isPassivating(annotated)) {
       points.takeOver(real);
       event.setInjectionTarget(new PassivatingTarget<>(real, shown));

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CreationContext {
 
-  private record Frame(ChildContext child, @Nullable Class<?> creating) {}
+  /** A {@code plain} frame runs no application code, so no other task can borrow its thread. */
+  private record Frame(ChildContext child, @Nullable Class<?> creating, boolean plain) {}
 
   // not static: two containers in one JVM must not see each other's children
   private final TaskLocal<Frame> current = new TaskLocal<>();
@@ -22,7 +23,8 @@ public final class CreationContext {
   /** The child whose code the current task runs, or null. */
   @Nullable
   public ChildContext child() {
-    Frame frame = current.get();
+    Frame innermost = current.ofThread();
+    Frame frame = innermost == null || innermost.plain() ? innermost : current.get();
     return frame == null ? null : frame.child();
   }
 
@@ -33,17 +35,19 @@ public final class CreationContext {
 
   public <V extends @Nullable Object> V creating(
       Class<?> type, ChildContext child, Callable<V> work) throws Exception {
-    return current.with(new Frame(child, type), work::call);
+    return current.with(new Frame(child, type, false), work::call);
   }
 
   public <V extends @Nullable Object> V running(ChildContext child, Callable<V> work)
       throws Exception {
-    return current.with(new Frame(child, null), work::call);
+    return current.with(new Frame(child, null, false), work::call);
   }
 
   /** Continues the creation of the real instance, so that its dependencies resolve to stubs. */
-  <V extends @Nullable Object> V opened(Supplier<V> work) {
+  <V extends @Nullable Object> V opened(boolean plain, Supplier<V> work) {
     Frame frame = current.ofThread();
-    return frame == null ? work.get() : current.with(new Frame(frame.child(), null), work::get);
+    return frame == null
+        ? work.get()
+        : current.with(new Frame(frame.child(), null, plain), work::get);
   }
 }

@@ -1,7 +1,12 @@
 package io.supervised.cdi.inject;
 
+import io.supervised.Child;
+import io.supervised.ChildContext;
+import io.supervised.Entities;
 import io.supervised.engine.base.stub.StubClass;
 import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.InjectionTarget;
 import java.util.Set;
@@ -13,7 +18,15 @@ import java.util.function.Supplier;
  */
 public final class StubbingTarget<T> implements InjectionTarget<T> {
 
+  private static final Set<Class<?>> OWN_TYPES =
+      Set.of(ChildContext.class, Child.class, Entities.class);
+  private static final Set<String> INJECTING = Set.of("Inject", "Resource", "EJB");
+
   private final Class<T> type;
+
+  /** Whether the injection runs no application code, so that it can find its child without walking the stack. */
+  private final boolean plainInjection;
+
   private final InjectionTarget<T> real;
   private final CreationContext frames;
   private final Supplier<T> stub;
@@ -21,12 +34,16 @@ public final class StubbingTarget<T> implements InjectionTarget<T> {
 
   /** {@code shown} supplies the points that the container validates; the extension validates the others. */
   public StubbingTarget(
-      Class<T> type,
+      AnnotatedType<T> bean,
       InjectionTarget<T> real,
       CreationContext frames,
       Supplier<T> stub,
       Supplier<Set<InjectionPoint>> shown) {
-    this.type = type;
+    this.type = bean.getJavaClass();
+    this.plainInjection = bean.getMethods().stream().noneMatch(StubbingTarget::isInjected)
+        && bean.getFields().stream()
+            .filter(StubbingTarget::isInjected)
+            .allMatch(field -> OWN_TYPES.contains(field.getJavaMember().getType()));
     this.real = real;
     this.frames = frames;
     this.stub = stub;
@@ -35,27 +52,27 @@ public final class StubbingTarget<T> implements InjectionTarget<T> {
 
   @Override
   public T produce(CreationalContext<T> context) {
-    return frames.isCreating(type) ? frames.opened(() -> real.produce(context)) : stub.get();
+    return frames.isCreating(type) ? frames.opened(false, () -> real.produce(context)) : stub.get();
   }
 
   @Override
   public void inject(T instance, CreationalContext<T> context) {
-    ifReal(instance, () -> real.inject(instance, context));
+    ifReal(instance, plainInjection, () -> real.inject(instance, context));
   }
 
   @Override
   public void postConstruct(T instance) {
-    ifReal(instance, () -> real.postConstruct(instance));
+    ifReal(instance, false, () -> real.postConstruct(instance));
   }
 
   @Override
   public void preDestroy(T instance) {
-    ifReal(instance, () -> real.preDestroy(instance));
+    ifReal(instance, false, () -> real.preDestroy(instance));
   }
 
   @Override
   public void dispose(T instance) {
-    ifReal(instance, () -> real.dispose(instance));
+    ifReal(instance, false, () -> real.dispose(instance));
   }
 
   @Override
@@ -63,9 +80,14 @@ public final class StubbingTarget<T> implements InjectionTarget<T> {
     return shown.get();
   }
 
-  private void ifReal(T instance, Runnable step) {
+  private static boolean isInjected(Annotated member) {
+    return member.getAnnotations().stream()
+        .anyMatch(each -> INJECTING.contains(each.annotationType().getSimpleName()));
+  }
+
+  private void ifReal(T instance, boolean plain, Runnable step) {
     if (!StubClass.isStub(instance)) {
-      frames.opened(() -> {
+      frames.opened(plain, () -> {
         step.run();
         return type;
       });

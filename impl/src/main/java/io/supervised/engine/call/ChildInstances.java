@@ -58,7 +58,7 @@ final class ChildInstances {
     } finally {
       creation.set(outer);
     }
-    if (!running.passed().stream().allMatch(created::is)) {
+    if (!running.passed().isEmpty() && !running.passed().stream().allMatch(created::is)) {
       created.destroy();
       throw StubMessages.MESSAGES.otherInstancePassed(plan.name(), bean.getName());
     }

@@ -450,6 +450,7 @@ public final class NodeWiring {
 
   private OperationContext operations() {
     return new OperationContext(
+        formats,
         names,
         specifications,
         directory,

@@ -160,10 +160,11 @@ final class ChildRecord {
 
   /** The end of the period that a use at this moment begins; empty unless the child is an entity that expires. */
   OptionalLong endOfUsePeriod() {
-    return context.node().bean(spec).flatMap(SupervisedBean::expiry).stream()
-        .mapToLong(expiry -> context.node().expiryClock()
-            + Math.max(MIN_USE_PERIOD_MILLIS, expiry.toMillis() / USE_PERIODS_PER_EXPIRY))
-        .findAny();
+    Duration expiry = context.node().bean(spec).flatMap(SupervisedBean::expiry).orElse(null);
+    return expiry == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(context.node().expiryClock()
+            + Math.max(MIN_USE_PERIOD_MILLIS, expiry.toMillis() / USE_PERIODS_PER_EXPIRY));
   }
 
   /** Covers the uses of the next period; false if the last use of this child is not tracked. */

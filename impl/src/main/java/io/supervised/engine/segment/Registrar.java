@@ -27,7 +27,10 @@ import java.util.concurrent.CompletionStage;
 public interface Registrar {
 
   /** The names of the frequent requests whose arguments and replies are so cheap to encode that any thread may handle them. */
-  Set<String> BRIEF = Set.of("terminate", "find", "read");
+  Set<String> BRIEF = Set.of("terminate", "delete", "find", "read");
+
+  /** The format level from which all members have {@link #delete}. */
+  int DELETE_LEVEL = 6;
 
   /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);
@@ -38,6 +41,9 @@ public interface Registrar {
    * @param stopped whether the reply waits until the child has stopped; must be false if the child waits for the reply
    */
   CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped);
+
+  /** As {@link #terminate}, but null stands for {@link Reply#DONE}, which spares both nodes a mapping by field. */
+  CompletionStage<Reply> delete(String child, UUID operation, boolean stopped);
 
   /**
    * As {@link #terminate}, for an operation that may have taken effect already. The reply is a conflict if the name has had so many children since

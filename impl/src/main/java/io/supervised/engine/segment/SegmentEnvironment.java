@@ -71,10 +71,9 @@ public interface SegmentEnvironment {
   boolean canRunHere(StoredSpec spec);
 
   /**
-   * Returns an equal specification that this node already has, if any: a bean may have many children, most with the
-   * same one.
+   * Decodes a specification, unless this node already has it: most children of a bean have the same one.
    */
-  StoredSpec intern(StoredSpec spec);
+  StoredSpec decode(byte[] spec);
 
   /** The child's ties to the rest of its group, if it belongs to one. */
   Optional<GroupDependencies> groupDependencies(String child);

@@ -184,8 +184,8 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   }
 
   @Override
-  default StoredSpec intern(StoredSpec spec) {
-    return spec;
+  default StoredSpec decode(byte[] spec) {
+    return StoredSpec.decoded(spec);
   }
 
   @Override

@@ -279,7 +279,8 @@ public final class ChildHost {
 
   /** The activation with that token, from its beginning to its end. */
   public Optional<LiveChild> find(String name, Token token) {
-    return activationOf(name).filter(live -> live.token().equals(token));
+    LiveChild live = children.get(name);
+    return live != null && live.token().equals(token) ? Optional.of(live) : Optional.empty();
   }
 
   /** The names of the running children, in order. */

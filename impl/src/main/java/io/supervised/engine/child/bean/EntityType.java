@@ -24,9 +24,11 @@ public record EntityType(String name) {
   private static final char SEPARATOR = '/';
   private static final char ESCAPE = '\u2426';
   private static final int FLIPPED_BITS = 0x2400;
-  private static final String ID =
-      "(?:[^\\u2426]|\\u2426[\\u2400-\\u241f\\u247f-\\u249f\\uf800-\\uffff&])" + "{1,"
-          + Entities.MAX_ID_LENGTH + "}";
+  private static final String LENGTH = "{1," + Entities.MAX_ID_LENGTH + "}";
+
+  /** The first alternative matches the usual id without a recursion for each character. */
+  private static final String ID = "(?:[^\\u2426]" + LENGTH
+      + "|(?:[^\\u2426]|\\u2426[\\u2400-\\u241f\\u247f-\\u249f\\uf800-\\uffff&])" + LENGTH + ")";
 
   /** The entity type that a class declares, if any. */
   public static Optional<EntityType> of(Class<?> type) {

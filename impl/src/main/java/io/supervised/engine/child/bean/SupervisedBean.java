@@ -134,10 +134,8 @@ public record SupervisedBean(
 
   /** Whether a call starts an absent child with this name, as it is known within its supervisor. */
   public boolean startsOnDemand(String child) {
-    return policy
-        .onDemand()
-        .filter(demand -> demand.names().matcher(child).matches())
-        .isPresent();
+    OnDemand demand = policy.onDemand().orElse(null);
+    return demand != null && demand.names().matcher(child).matches();
   }
 
   public boolean hasTransactionalState() {

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,16 +64,13 @@ public final class BeanSchema {
 
   /** The root with the collections that the fields of a new instance have; {@code usual} itself if that has the same. */
   public Shape rootWith(Shape usual, @Nullable Object[] initial) {
-    List<Name> fields = root.fields();
-    return usual.withFields(IntStream.range(0, fields.size())
-        .mapToObj(at -> fields
-            .get(at)
-            .withDeclaration(
-                null,
-                ClassModel.isContainer(types.get(at).raw())
-                    ? ContainerType.describe(initial[at])
-                    : null))
-        .toList());
+    List<Name> fields = new ArrayList<>(usual.fields());
+    for (int at = 0; at < fields.size(); at++) {
+      if (ClassModel.isContainer(types.get(at).raw())) {
+        fields.set(at, fields.get(at).withDeclaration(null, ContainerType.describe(initial[at])));
+      }
+    }
+    return usual.withFields(fields);
   }
 
   /** Whether a field of a built node comes from the plain superclass of a serializable class. Release 95a146de omitted those. */

@@ -63,7 +63,12 @@ public interface SupervisorListener {
 
       @Override
       public boolean watchesActivations() {
-        return all.stream().anyMatch(SupervisorListener::watchesActivations);
+        for (SupervisorListener listener : all) {
+          if (listener.watchesActivations()) {
+            return true;
+          }
+        }
+        return false;
       }
 
       @Override

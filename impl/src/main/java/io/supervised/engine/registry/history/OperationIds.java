@@ -3,6 +3,7 @@ package io.supervised.engine.registry.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** The facts that the id of an operation carries in its bits, so that entries and requests need no field for them. All are stored formats. */
 public final class OperationIds {
@@ -19,7 +20,17 @@ public final class OperationIds {
   private static final int FIRST_CALL_VERSION = 8;
   private static final int EXPLICIT_CREATION_VERSION = 9;
 
+  private static final UUID OF_PROCESS = UUID.randomUUID();
+
   private OperationIds() {}
+
+  /** A random id, without the lock and the hashing of a secure generator. Processes with equal seeds still differ. */
+  public static UUID next() {
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    return new UUID(
+        OF_PROCESS.getMostSignificantBits() ^ (random.nextLong() & ~VERSION_MASK),
+        OF_PROCESS.getLeastSignificantBits() ^ (random.nextLong() >>> 2));
+  }
 
   /** Marks a random id as that of a start by a first call. */
   public static UUID firstCall(UUID random) {

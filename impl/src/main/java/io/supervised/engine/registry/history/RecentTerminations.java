@@ -28,7 +28,7 @@ public record RecentTerminations(List<Termination> all) {
   }
 
   public boolean contains(UUID operation) {
-    return all.stream().anyMatch(each -> each.operation().equals(operation));
+    return !all.isEmpty() && all.stream().anyMatch(each -> each.operation().equals(operation));
   }
 
   /** Whether a termination may have been dropped before its time. */

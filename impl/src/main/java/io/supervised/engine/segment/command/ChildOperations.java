@@ -14,6 +14,7 @@ import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Committed;
@@ -198,8 +199,9 @@ public record ChildOperations(
     }
     context.effectCheck().accept(() -> "the termination of child '" + child + "'");
     String description = "The termination of child '" + child + "'";
-    Kind outcome =
-        ask(description, child, Registrar::terminate, Registrar::terminateAgain).kind();
+    StopCommand command =
+        context.formats().allows(Registrar.DELETE_LEVEL) ? Registrar::delete : Registrar::terminate;
+    Kind outcome = ask(description, child, command, Registrar::terminateAgain).kind();
     if (outcome == Kind.CONFLICT) {
       throw OperationLog.LOG.terminationForgotten(child);
     }
@@ -282,7 +284,7 @@ public record ChildOperations(
 
     synchronized UUID forRequest() {
       if (id == null || !fixed) {
-        id = UUID.randomUUID();
+        id = OperationIds.next();
       }
       return id;
     }
@@ -308,8 +310,14 @@ public record ChildOperations(
         child,
         registrar -> command.of(registrar, child, operation.forRequest(), !waitedFor),
         registrar -> repetition.of(registrar, child, operation.forRepetition(), !waitedFor),
-        same -> same);
-    return waitedFor ? awaitUninterruptibly(reply) : await(description, reply, client.deadline());
+        ChildOperations::orDone);
+    return orDone(
+        waitedFor ? awaitUninterruptibly(reply) : await(description, reply, client.deadline()));
+  }
+
+  /** Decodes the reply of {@link Registrar#delete}. */
+  private static Reply orDone(@Nullable Reply reply) {
+    return reply == null ? Reply.DONE : reply;
   }
 
   /** A client whose deadline includes the time that the child may take to stop. */

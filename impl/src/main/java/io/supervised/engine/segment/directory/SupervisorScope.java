@@ -20,7 +20,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
 
   /** The names of the supervisor without a name. */
   public static SupervisorScope unnamed(Set<String> supervisors) {
-    return new SupervisorScope("", Set.copyOf(supervisors));
+    return new SupervisorScope("", supervisors.isEmpty() ? Set.of() : Set.copyOf(supervisors));
   }
 
   /** The names of a named supervisor. */

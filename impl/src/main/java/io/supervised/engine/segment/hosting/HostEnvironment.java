@@ -16,6 +16,7 @@ import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,7 @@ final class HostEnvironment implements SegmentEnvironment {
   private @Nullable Member member; // this node at the last query
   private ClusterNode self = new ClusterNode("", new UUID(0, 0));
   private @Nullable StoredSpec last; // the specification of the last start
+  private byte[] lastEncoded = {};
 
   HostEnvironment(SegmentServices shared, Supplier<Optional<String>> memoryShortage) {
     this.shared = shared;
@@ -97,7 +99,7 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public Optional<DeclaredChild> declared(String child) {
-    return shared.plan.declaration(child);
+    return shared.plan.declared().isEmpty() ? Optional.empty() : shared.plan.declaration(child);
   }
 
   @Override
@@ -118,9 +120,10 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public StoredSpec intern(StoredSpec spec) {
-    if (last == null || !last.equals(spec)) {
-      last = spec;
+  public StoredSpec decode(byte[] spec) {
+    if (last == null || !Arrays.equals(lastEncoded, spec)) {
+      last = StoredSpec.decoded(spec);
+      lastEncoded = spec;
     }
     return last;
   }

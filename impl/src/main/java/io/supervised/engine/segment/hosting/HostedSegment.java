@@ -224,19 +224,18 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public boolean hasPlainState(StoredSpec spec) {
-    return environment
-        .bean(spec)
-        .filter(bean -> bean.entity().isPresent() && !bean.hasTransactionalState())
-        .flatMap(SupervisedBean::state)
-        .filter(StateRules::replicatesEachCall)
-        .isPresent();
+    SupervisedBean bean = environment.bean(spec).orElse(null);
+    return bean != null
+        && bean.entity().isPresent()
+        && !bean.hasTransactionalState()
+        && bean.state().filter(StateRules::replicatesEachCall).isPresent();
   }
 
   @Override
   public void announceLater(String child) {
     threads.afterAboutASecond(() -> {
       if (supervisor.isStarting(child)) {
-        supervisor.announceStart(child);
+        threads.execute(() -> supervisor.announceStart(child));
       }
     });
   }
@@ -310,11 +309,10 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public <T> CompletionStage<T> betweenCalls(String child, Supplier<CompletionStage<T>> decision) {
-    return children
-        .find(child)
-        .filter(live -> live.isRunning() && live.bean().entity().isPresent())
-        .map(live -> new BetweenCalls(live, children, threads::execute).decide(decision))
-        .orElseGet(decision);
+    LiveChild live = children.find(child).orElse(null);
+    return live != null && live.bean().entity().isPresent()
+        ? new BetweenCalls(live, children, threads::execute).decide(decision)
+        : decision.get();
   }
 
   @Override

@@ -43,7 +43,7 @@ record RegistrarEndpoint(
 
   /** The requests that begin an operation. Later steps are not refused, since their operation has run in part. */
   private static final Set<String> NEED_STORE =
-      Set.of("start", "terminate", "terminateAgain", "restart", "place", "group", "move");
+      Set.of("start", "terminate", "delete", "terminateAgain", "restart", "place", "group", "move");
 
   @Override
   public SupervisedBean bean() {
@@ -61,7 +61,7 @@ record RegistrarEndpoint(
   }
 
   private static boolean isOneOf(Set<String> methods, Delivery command) {
-    return command.method().map(Method::getName).filter(methods::contains).isPresent();
+    return methods.contains(command.method().map(Method::getName).orElse(""));
   }
 
   private void submit(Predicate<Runnable> executor, Delivery command) {
@@ -114,10 +114,7 @@ record RegistrarEndpoint(
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
-      Object reply = method.invoke(registrar, arguments);
-      return pending
-          .track((CompletionStage<?>) reply)
-          .whenCompleteAsync((value, failure) -> {}, replying);
+      return pending.track((CompletionStage<?>) method.invoke(registrar, arguments), replying);
     }
 
     @Override

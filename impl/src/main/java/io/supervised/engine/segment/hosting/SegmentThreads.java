@@ -92,14 +92,14 @@ public final class SegmentThreads implements AutoCloseable {
     timer.after(millis, () -> execute(task));
   }
 
-  /** Runs a task on the thread of the segments after one second, or up to a tenth more, so that many share a timer. For that thread. */
+  /** Runs a check that cannot fail after 1 to 1.1 s, so that many share a timer and a task. For the thread of the segments. */
   void afterAboutASecond(Runnable task) {
     assert isCurrent();
     if (sharingTimer.add(task) && sharingTimer.size() == 1) {
       after(SHARED_TIMER_MILLIS, () -> {
         List<Runnable> due = List.copyOf(sharingTimer);
         sharingTimer.clear();
-        after(TimeUnit.SECONDS.toMillis(1), () -> due.forEach(this::execute));
+        after(TimeUnit.SECONDS.toMillis(1), () -> due.forEach(Runnable::run));
       });
     }
   }

@@ -18,10 +18,12 @@ import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.StartOrder;
+import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +82,8 @@ public final class OnDemandChildren {
     this.operations = operations;
     this.host = host;
     this.segments = segments;
-    this.legacy = new LegacyPassivation(registry, beans, this::candidates, operations, states);
+    this.legacy = new LegacyPassivation(
+        registry, beans, child -> candidates(child, any -> true).stream(), operations, states);
     this.localName = localName;
     this.blockingExecutor = blockingExecutor;
   }
@@ -92,10 +95,8 @@ public final class OnDemandChildren {
    * @param inUnit whether the call has joined a unit of work, with which a new entity must commit
    */
   public boolean begin(String child, Predicate<Class<?>> called, boolean inUnit) {
-    if (segments
-        .openFor(child)
-        .filter(segment -> segment.evicted().isUnresolved(child))
-        .isPresent()) {
+    SegmentSupervisor open = segments.openFor(child).orElse(null);
+    if (open != null && open.evicted().isUnresolved(child)) {
       lookUp(child, called, inUnit);
       return true;
     } else if (passivatedSpec(child).isPresent()) {
@@ -106,8 +107,7 @@ public final class OnDemandChildren {
       }
       return true;
     }
-    List<SupervisedBean> fitting =
-        candidates(child).filter(bean -> called.test(bean.type())).toList();
+    List<SupervisedBean> fitting = candidates(child, called);
     if (fitting.size() == 1 && mayTry(child)) {
       if (segments.isOpenHomeOf(child)) {
         startHere(child, fitting.get(0), inUnit);
@@ -155,10 +155,17 @@ public final class OnDemandChildren {
         .findFirst();
   }
 
-  private Stream<SupervisedBean> candidates(String child) {
+  private List<SupervisedBean> candidates(String child, Predicate<Class<?>> called) {
     String name = localName.apply(child);
-    return beans.stream()
-        .filter(bean -> bean.startsOnDemand(name) && EntityType.permits(beans, bean, name));
+    List<SupervisedBean> found = new ArrayList<>(1);
+    for (SupervisedBean bean : beans) {
+      if (bean.startsOnDemand(name)
+          && (bean.entity().isPresent() || EntityType.permits(beans, bean, name))
+          && called.test(bean.type())) {
+        found.add(bean);
+      }
+    }
+    return found;
   }
 
   /** False while an activation could not be stored, or would have to wait for the end of a restore. */
@@ -173,7 +180,7 @@ public final class OnDemandChildren {
   /** The beans that a passivated child may have; several only if the level 1 release has passivated it. */
   Stream<SupervisedBean> beansOf(String child, ChildEntry entry) {
     return entry.isLegacyPassivation()
-        ? candidates(child)
+        ? candidates(child, any -> true).stream()
         : entry.storedSpec().flatMap(this::bean).stream();
   }
 
@@ -218,8 +225,8 @@ public final class OnDemandChildren {
 
   private static UUID newStartId(SupervisedBean bean, boolean inUnit) {
     return CreatingMethods.existIn(bean.type()) || (inUnit && bean.entity().isPresent())
-        ? OperationIds.explicitCreation(UUID.randomUUID())
-        : OperationIds.firstCall(UUID.randomUUID());
+        ? OperationIds.explicitCreation(OperationIds.next())
+        : OperationIds.firstCall(OperationIds.next());
   }
 
   /** Whether a child of this node may be unused for too long. */

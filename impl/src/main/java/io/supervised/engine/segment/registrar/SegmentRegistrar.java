@@ -84,7 +84,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
         || (isPaused(order.child()) && OperationIds.isFirstCall(order.operation()))) {
       return Reply.unsettled();
     }
-    StoredSpec spec = segment.context().node().intern(StoredSpec.decoded(order.spec()));
+    StoredSpec spec = segment.context().node().decode(order.spec());
     ChildController present = segment.controller(order.child());
     if (present != null && present.isWanted()) {
       return compareWithExisting(present, order, spec);
@@ -129,6 +129,11 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   public CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped) {
     return afterRunningCall(
         child, operation, stopped, () -> terminateNow(child, operation, stopped));
+  }
+
+  @Override
+  public CompletionStage<Reply> delete(String child, UUID operation, boolean stopped) {
+    return terminate(child, operation, stopped).thenApply(reply -> reply.isDone() ? null : reply);
   }
 
   @Override
