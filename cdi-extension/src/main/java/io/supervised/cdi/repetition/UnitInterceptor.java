@@ -32,7 +32,7 @@ public class UnitInterceptor implements Serializable {
   public @Nullable Object run(InvocationContext invocation) throws Exception {
     Method method = invocation.getMethod();
     MethodTraits traits = MethodTraits.of(invocation);
-    UnitScope unit = UnitScope.current();
+    UnitScope unit = traits.ofEntity() ? UnitScope.currentAt(method) : UnitScope.current();
     if (traits.ofEntity()) {
       return runInEntity(unit, method, invocation);
     } else if (unit != null) {

@@ -155,10 +155,15 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     return reorderable && reads;
   }
 
-  /** Slow reads must not use up the deadline of a write. */
   @Override
   public boolean yieldsToReads() {
-    return reorderable && local.now() - queuedAt < (arrival.deadline() - queuedAt) / 10;
+    return reorderable && yieldsToUnits();
+  }
+
+  /** The calls that pass this one must not use up its deadline. */
+  @Override
+  public boolean yieldsToUnits() {
+    return arrival.blocking() && local.now() - queuedAt < (arrival.deadline() - queuedAt) / 10;
   }
 
   /** Refuses the call unless the node has memory for it behind that many others. */

@@ -195,7 +195,7 @@ public final class Backlog {
 
   /** All entries, in the order of their creation. */
   public List<PendingMessage> all() {
-    return inOrder(byLabel.values().stream());
+    return size() == 0 ? List.of() : inOrder(byLabel.values().stream());
   }
 
   private static List<PendingMessage> inOrder(Stream<Entry> entries) {
@@ -295,9 +295,9 @@ public final class Backlog {
 
   /** The labels of the page's entries that are gone. */
   List<String> removed() {
-    return changedLabels.values().stream()
-        .filter(label -> byLabel.get(label) == null)
-        .toList();
+    List<String> gone = new ArrayList<>(changedLabels.values());
+    gone.removeIf(label -> byLabel.get(label) != null);
+    return gone;
   }
 
   /** As {@link #basedOn}, for a page whose entries were read from other bytes. */

@@ -1,12 +1,12 @@
 package io.supervised.engine.child.ledger;
 
+import java.util.ArrayList;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,12 @@ public record UnitFacts(@Nullable Intent intent, List<Decision> decisions) {
   }
 
   public boolean hasDecided(UnitId id) {
-    return decisions.stream().anyMatch(decision -> decision.id().equals(id));
+    for (Decision decision : decisions) {
+      if (decision.id().equals(id)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public UnitFacts withIntent(@Nullable Intent other) {
@@ -43,14 +48,15 @@ public record UnitFacts(@Nullable Intent intent, List<Decision> decisions) {
   }
 
   public UnitFacts with(Decision added) {
-    return new UnitFacts(
-        intent, Stream.concat(decisions.stream(), Stream.of(added)).toList());
+    List<Decision> all = new ArrayList<>(decisions);
+    all.add(added);
+    return new UnitFacts(intent, List.copyOf(all));
   }
 
   public UnitFacts without(Predicate<UnitId> applied) {
-    return new UnitFacts(
-        intent,
-        decisions.stream().filter(decision -> !applied.test(decision.id())).toList());
+    List<Decision> rest = new ArrayList<>(decisions);
+    rest.removeIf(decision -> applied.test(decision.id()));
+    return new UnitFacts(intent, List.copyOf(rest));
   }
 
   void write(WireOutput out) {

@@ -31,6 +31,12 @@ public record UnitId(String coordinator, long began, UUID unit, int attempt) {
     return unit + "." + attempt;
   }
 
+  /** Whether this unit is the older one, or this attempt replaces the other. */
+  public boolean precedes(UnitId other) {
+    int order = began == other.began ? unit.compareTo(other.unit) : Long.compare(began, other.began);
+    return order == 0 ? attempt > other.attempt : order < 0;
+  }
+
   public UnitId coordinatedBy(String entity) {
     return new UnitId(entity, began, unit, attempt);
   }

@@ -67,6 +67,11 @@ public interface Delivery {
     return false;
   }
 
+  /** As {@link #yieldsToReads}, for the later calls that {@linkplain #joins join} a unit. */
+  default boolean yieldsToUnits() {
+    return false;
+  }
+
   /** The time until the deadline of its caller; empty if no caller waits for it. */
   default Optional<Duration> timeLeft() {
     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.mailbox;
 
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.base.thread.TaskClock;
 import io.supervised.engine.child.ledger.UnitId;
 import java.util.ArrayDeque;
@@ -41,6 +42,7 @@ public final class Mailbox {
   private Deque<Delivery> aside = NEVER_USED; // waits for a background slot
   private @Nullable Delivery exempt; // from the hold
   private int readWindow; // how many of the waiting calls were there when the last write ended
+  private boolean joinedMayWait; // spares the other mailboxes the search
   private boolean busy;
   private int runningConcurrent; // running concurrent calls
   private boolean held;
@@ -113,6 +115,7 @@ public final class Mailbox {
     if (waiting == NEVER_USED) {
       waiting = new ArrayDeque<>(1);
     }
+    joinedMayWait = delivery.joins() != null || (joinedMayWait && !waiting.isEmpty());
     waiting.add(delivery);
   }
 
@@ -170,10 +173,28 @@ public final class Mailbox {
     if (only == null) {
       return exempt != null && waiting.isEmpty() && !stopping && deferred.contains(exempt)
           ? exempt
-          : waiting.peek();
+          : joinedMayWait ? oldestJoinedOrFirst() : waiting.peek();
     }
     Delivery first = firstAdmitted(waiting, only);
     return first != null ? first : firstAdmitted(deferred, only);
+  }
+
+  /** A joined call passes the calls that yield to it, because its unit keeps other entities locked while it waits. */
+  private @Nullable Delivery oldestJoinedOrFirst() {
+    Delivery next = waiting.peek();
+    UnitId oldest = null;
+    for (Delivery each : waiting) {
+      JoinedCall joined = each.joins();
+      if (joined != null && !joined.opens() && (oldest == null || joined.id().precedes(oldest))) {
+        next = each;
+        oldest = joined.id();
+      }
+      if (!each.yieldsToUnits()) {
+        return next;
+      }
+    }
+    joinedMayWait = oldest != null;
+    return next;
   }
 
   private @Nullable Delivery firstAdmitted(Deque<Delivery> queue, Reservation only) {
@@ -358,6 +379,13 @@ public final class Mailbox {
     busy = true;
     readWindow = UNCOUNTED;
     return true;
+  }
+
+  /** As {@link #enter}, for a step that {@linkplain Delivery#settlesUnit settles a unit}. */
+  public synchronized boolean enterToSettle() {
+    boolean free = !closed && !busy;
+    busy |= free;
+    return free;
   }
 
   public void leave() {

@@ -15,7 +15,7 @@ sealed interface ClaimRequest {
   /** Drops those of the claims that are held. */
   record Drop(Collection<Claim> claims) implements ClaimRequest {}
 
-  /** The reply has all claims of the segment. */
+  /** The reply has all claims of the segment, which first stores its releases. */
   record ListAll() implements ClaimRequest {}
 
   default CompletionStage<Reply> sendTo(Registrar holder) {

@@ -1,5 +1,9 @@
 package io.supervised.engine.feature.unique;
 
+import java.util.function.IntConsumer;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.feature.query.IndexedTypes;
@@ -26,6 +30,10 @@ import java.util.stream.Stream;
 /** Takes claims at the registrars of their segments, and finds the holders of values by queries. Thread-safe. */
 public final class ClusterClaims implements ClaimCluster {
 
+  /** For how long a segment leaves the storing of a release to its next claim. */
+  private static final long LINGER_MILLIS = 1_000;
+
+  private final Set<Integer> lingering = ConcurrentHashMap.newKeySet();
   private final QueryRunner queries;
   private final Function<Claim, CompletionStage<Boolean>> hasEnded;
   private final Executor blocking;
@@ -60,8 +68,9 @@ public final class ClusterClaims implements ClaimCluster {
     Executor blocking = node.threads.internalCallbacks();
     ClusterClaims claims =
         new ClusterClaims(node.service(QueryRunner.class), node.plan.beans(), hasEnded, blocking);
+    IntConsumer listLater = segment -> claims.listLater(segment, node.threads);
     node.segments.addPart(
-        SegmentPart.Claims.class, segment -> new SegmentClaims(segment, node.registry));
+        SegmentPart.Claims.class, segment -> new SegmentClaims(segment, node.registry, listLater));
     DuplicateSearch duplicates = new DuplicateSearch(node.loop::state, claims, blocking);
     if (duplicates.isNeeded()) {
       node.lifecycle.every(DuplicateSearch.INTERVAL, duplicates::check);
@@ -117,13 +126,23 @@ public final class ClusterClaims implements ClaimCluster {
 
   @Override
   public void release(int segment, Collection<Claim> claims) {
-    var unused = drop(segment, claims);
+    var unused = sendQuietly(segment, new ClaimRequest.Drop(List.copyOf(claims)));
+  }
+
+  private void listLater(int segment, ChildThreads threads) {
+    Runnable list = () -> {
+      lingering.remove(segment);
+      var unused = sendQuietly(segment, new ClaimRequest.ListAll());
+    };
+    if (lingering.add(segment)) {
+      var unused = threads.trySchedule(list, LINGER_MILLIS);
+    }
   }
 
   /** Changes the thread, because the caller may be the thread of the segments. */
-  private CompletableFuture<Void> drop(int segment, Collection<Claim> claims) {
-    return CompletableFuture.completedFuture(new ClaimRequest.Drop(List.copyOf(claims)))
-        .thenComposeAsync(request -> send(segment, request, deadline()), blocking)
+  private CompletableFuture<Void> sendQuietly(int segment, ClaimRequest request) {
+    return CompletableFuture.completedFuture(request)
+        .thenComposeAsync(same -> send(segment, same, deadline()), blocking)
         .handle((none, failure) -> {
           if (failure != null) {
             UniqueLog.LOG.debugf(failure, "claims of segment %d are dropped later", segment);
@@ -137,7 +156,7 @@ public final class ClusterClaims implements ClaimCluster {
     return hasEnded
         .apply(claim)
         .thenCompose(ended -> ended
-            ? drop(segmentOf(claim.slot()), List.of(claim))
+            ? sendQuietly(segmentOf(claim.slot()), new ClaimRequest.Drop(List.of(claim)))
             : CompletableFuture.<Void>completedFuture(null))
         .toCompletableFuture();
   }

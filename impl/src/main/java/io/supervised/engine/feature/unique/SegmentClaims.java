@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.unique;
 
+import java.util.function.IntConsumer;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
@@ -15,17 +16,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Grants the claims on unique values that hash to a segment. They are replicated as the state of a name that no child
- * can have. Not thread-safe.
+ * can have. A release is stored only with the next claim or listing, because a claim that reappears after a failover
+ * merely makes a rival ask its owner. Not thread-safe.
  */
 final class SegmentClaims implements SegmentPart.Claims {
 
   private final SegmentAccess access;
   private final ChildRegistry registry;
+  private final IntConsumer listLater;
 
   /** Read once under each grant, and then changed in place. */
   private @Nullable CompletableFuture<Set<Claim>> claims;
 
-  SegmentClaims(SegmentAccess access, ChildRegistry registry) {
+  /** Whether the record may have a claim that was released. */
+  private volatile boolean outdated;
+
+  /** {@code listLater} has the claims of a segment listed after a while. */
+  SegmentClaims(SegmentAccess access, ChildRegistry registry, IntConsumer listLater) {
+    this.listLater = listLater;
     this.access = access;
     this.registry = registry;
   }
@@ -50,7 +58,7 @@ final class SegmentClaims implements SegmentPart.Claims {
     return Claim.in(registry.readRecord(key, DesiredState.NO_OPERATION));
   }
 
-  private static CompletionStage<Reply> apply(
+  private CompletionStage<Reply> apply(
       ClaimRequest request, Set<Claim> held, SegmentSupervisor segment) {
     if (request instanceof ClaimRequest.Take take) {
       List<Claim> others = held.stream()
@@ -60,15 +68,29 @@ final class SegmentClaims implements SegmentPart.Claims {
         return ClaimRequest.encodeReply(Kind.CONFLICT, others).now();
       }
       held.addAll(take.claims());
+      return store(held, segment, Reply.of(Kind.DONE));
     } else if (request instanceof ClaimRequest.Drop drop) {
       drop.claims().forEach(held::remove);
-    } else {
-      return ClaimRequest.encodeReply(Kind.DONE, held).now();
+      outdated = true;
+      listLater.accept(access.number());
+      return Reply.of(Kind.DONE).now();
     }
+    Reply all = ClaimRequest.encodeReply(Kind.DONE, held);
+    return outdated ? store(held, segment, all) : all.now();
+  }
+
+  private CompletionStage<Reply> store(Set<Claim> held, SegmentSupervisor segment, Reply ifSafe) {
+    outdated = false;
     return segment
         .importState(
             Claim.RECORD,
             new DesiredState.SavedState(DesiredState.NO_OPERATION, Claim.record(held)))
-        .thenApply(outcome -> Reply.of(outcome.isSafe() ? Kind.DONE : Kind.UNSETTLED));
+        .thenApply(outcome -> {
+          if (outcome.isSafe()) {
+            return ifSafe;
+          }
+          outdated = true;
+          return Reply.of(Kind.UNSETTLED);
+        });
   }
 }

@@ -49,7 +49,7 @@ public final class ChildUnits implements ActivationPart {
     this.keeper = keeper;
     this.node = node;
     this.decisions = new Decisions(child, keeper, node);
-    this.values = new UniqueValues(child, keeper, id -> decisions.whenApplied(id::equals));
+    this.values = new UniqueValues(child, keeper, decisions::whenApplied);
     this.coordinator = new Coordinator(child, keeper, node, decisions, values);
     this.participant = new Participant(child, keeper, node, values);
   }
@@ -128,7 +128,7 @@ public final class ChildUnits implements ActivationPart {
   public CompletableFuture<Void> whenApplied() {
     return keeper.ledger().get().units().decisions().stream()
             .allMatch(each -> decisions.isAcknowledged(each.id()))
-        ? decisions.whenApplied(any -> true)
+        ? decisions.whenApplied()
         : CompletableFuture.failedFuture(new TimeoutException());
   }
 
@@ -199,7 +199,7 @@ public final class ChildUnits implements ActivationPart {
         .end(true)
         .whenCompleteAsync((replicated, failed) -> {}, context.turn().replyExecutor(true, true))
         .thenCompose(replicated -> replicated
-            ? decisions.whenApplied(id::equals).thenApply(applied -> Verdict.COMMITTED)
+            ? decisions.whenApplied(id).thenApply(applied -> Verdict.COMMITTED)
             : Verdict.UNDECIDED.now())
         .whenCompleteAsync((verdict, failed) -> {}, context.turn().replyExecutor(false, true));
   }

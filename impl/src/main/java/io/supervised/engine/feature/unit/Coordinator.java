@@ -121,8 +121,7 @@ final class Coordinator {
         ? held.thenApply(this::detach)
         : CompletableFuture.completedFuture(detach(result));
     return committed
-        .thenCompose(value -> decisions
-            .whenApplied(id -> last.attempt() == 0 || id.equals(last))
+        .thenCompose(value -> (last.attempt() == 0 ? decisions.whenApplied() : decisions.whenApplied(last))
             .<@Nullable Object>thenApply(applied -> value))
         .whenCompleteAsync(
             (value, failed) -> {},

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -124,14 +123,18 @@ final class Decisions {
   }
 
   /**
-   * Completes when the participants have applied the matching decisions that are acknowledged by now, and fails if that
+   * Completes when the participants have applied the decisions that are acknowledged by now, and fails if that
    * is left to the next activation.
    */
-  CompletableFuture<Void> whenApplied(Predicate<UnitId> matching) {
-    return CompletableFuture.allOf(acknowledged.entrySet().stream()
-        .filter(each -> matching.test(each.getKey()))
-        .map(each -> each.getValue().applied)
-        .toArray(CompletableFuture[]::new));
+  CompletableFuture<Void> whenApplied() {
+    return CompletableFuture.allOf(
+        acknowledged.values().stream().map(each -> each.applied).toArray(CompletableFuture[]::new));
+  }
+
+  /** The same for one decision. */
+  CompletionStage<Void> whenApplied(UnitId id) {
+    Progress progress = acknowledged.get(id);
+    return progress == null ? CompletableFuture.completedFuture(null) : progress.applied;
   }
 
   /** Ends the delivery of a decision that an operator has applied to all its participants. */
@@ -164,12 +167,11 @@ final class Decisions {
     List<Decision> present = keeper.ledger().get().units().decisions();
     Instant limit =
         mayLinger && !child.isTerminating() ? TaskClock.current().now().minus(LINGER) : Instant.MAX;
-    boolean due = present.isEmpty()
-        ? stored
-        : present.stream()
-            .map(decision -> acknowledged.get(decision.id()))
-            .anyMatch(progress -> progress == null
-                || (progress.waitingFor.isEmpty() && progress.since.isBefore(limit)));
+    boolean due = present.isEmpty() && stored;
+    for (Decision decision : present) {
+      Progress progress = acknowledged.get(decision.id());
+      due |= progress == null || (progress.waitingFor.isEmpty() && progress.since.isBefore(limit));
+    }
     if (due && writing.compareAndSet(false, true)) {
       var unused =
           UnitTask.submit(child, Verdict.UNDECIDED, this::write).thenRun(() -> writing.set(false));

@@ -97,7 +97,7 @@ final class Footprint {
     for (String prefix : subjects(Kind.QUERIED_AFTER_CHANGE)) {
       hazards.report(UnitLog.LOG.queryAfterChange(bean, method.getName(), prefix));
     }
-    if (keyedCalls.stream().allMatch(call -> call.kind() == Kind.RAN)) {
+    if (keyedCalls.isEmpty() || keyedCalls.stream().allMatch(call -> call.kind() == Kind.RAN)) {
       return;
     } else if (keyedCalls.stream().collect(Collectors.groupingBy(Note::key)).values().stream()
         .anyMatch(Footprint::isTorn)) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.unit;
 
+import io.supervised.engine.base.thread.Batch;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.TaskClock;
@@ -327,14 +328,47 @@ final class Participant {
   CompletionStage<Verdict> settle(
       UnitId id, boolean commit, Supplier<CompletionStage<Verdict>> otherwise) {
     Verdict outcome = commit ? Verdict.COMMITTED : Verdict.ABORTED;
-    return !holds(id)
-        ? otherwise.get()
-        : UnitTask.submit(
-            child,
-            Verdict.UNDECIDED,
-            () -> holds(id)
-                ? end(commit).thenApply(safe -> safe ? outcome : Verdict.UNDECIDED)
-                : otherwise.get());
+    if (!holds(id)) {
+      return otherwise.get();
+    }
+    UnitTask task = new UnitTask(
+        child,
+        () -> holds(id)
+            ? end(commit).thenApply(safe -> safe ? outcome : Verdict.UNDECIDED)
+            : otherwise.get(),
+        Verdict.UNDECIDED,
+        new CompletableFuture<>());
+    if (!commit || !Batch.runAtEnd(() -> commitHere(task))) {
+      child.enqueue(task);
+    }
+    return task.result();
+  }
+
+  /** Saves waking a worker. This thread must not block or run code of the application. */
+  private void commitHere(UnitTask task) {
+    // A write can end its batch under this monitor, and must not be overtaken.
+    if (Thread.holdsLock(keeper.replication()) || !child.mailbox().enterToSettle()) {
+      child.enqueue(task);
+      return;
+    }
+    try {
+      if (child.isRunning() && child.hasRunPermit() && commitsByWriteAlone()) {
+        task.run();
+      } else {
+        child.enqueue(task);
+      }
+    } finally {
+      child.mailbox().leave();
+    }
+  }
+
+  /** Whether the instance has the state of the unit, and no creation or initial value depends on the commit. */
+  private boolean commitsByWriteAlone() {
+    Hold present = hold;
+    return present != null
+        && !present.lock.isInherited()
+        && !present.lock.creates()
+        && keeper.replication().provisional() == null;
   }
 
   /** Asks for an outcome that is overdue. To be called periodically. */

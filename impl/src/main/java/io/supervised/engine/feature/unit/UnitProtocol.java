@@ -37,11 +37,7 @@ public final class UnitProtocol {
    * forms; a retry keeps its age, so each unit becomes the oldest.
    */
   public static boolean mustAbort(UnitId caller, UnitId holder) {
-    if (caller.began() != holder.began()) {
-      return caller.began() > holder.began();
-    }
-    int order = caller.unit().compareTo(holder.unit());
-    return order == 0 ? caller.attempt() <= holder.attempt() : order > 0;
+    return !caller.precedes(holder);
   }
 
   /**

@@ -96,6 +96,15 @@ public final class UnitScope {
     return CURRENT.get();
   }
 
+  /**
+   * As {@link #current}, for the interceptor of an entity's method. It spares the search of the stack if the node has
+   * just invoked that method.
+   */
+  public static @Nullable UnitScope currentAt(Method intercepted) {
+    UnitScope scope = CURRENT.ofThread();
+    return scope != null && intercepted.equals(scope.called) ? scope : current();
+  }
+
   /** Throws, and makes the unit fail, if the running task is a method in a unit. */
   public static void exclude(Supplier<String> what) {
     UnitScope scope = current();
@@ -405,7 +414,7 @@ public final class UnitScope {
   /** Claims the new unique values, and throws if another entity has one of them. Blocks. */
   void claim(NodeUnits node) {
     List<ValueChange> all = changes();
-    if (all.stream().anyMatch(ValueChange::takesValue)) {
+    if (!all.isEmpty() && all.stream().anyMatch(ValueChange::takesValue)) {
       ValueCheck present =
           Objects.requireNonNullElseGet(check, () -> new ValueCheck(node.claims(), id()));
       check = present;

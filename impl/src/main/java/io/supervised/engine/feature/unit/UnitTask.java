@@ -42,12 +42,15 @@ record UnitTask(
 
   @Override
   public void perform(InstanceFactory.Instance instance) {
+    child.runInContext(this::run);
+  }
+
+  /** Called in the turn. */
+  void run() {
     try {
-      child.runInContext(() -> {
         var unused = work.get()
             .whenComplete(
                 (verdict, failed) -> result.complete(failed == null ? verdict : Verdict.UNDECIDED));
-      });
     } catch (RuntimeException | Error failed) {
       ChildLog.LOG.callBroken(child.plan().name(), failed);
       result.complete(Verdict.UNDECIDED);

@@ -93,6 +93,49 @@ class MailboxTest {
   }
 
   @Test
+  void joined_calls_run_first_and_the_oldest_before_the_others() {
+    assertOrder(
+        List.of(yielding("new", null), yielding("young", unit(2, false)), yielding("old", unit(1, false))),
+        "old", "young", "new");
+  }
+
+  @Test
+  void a_joined_call_stays_behind_a_call_that_does_not_yield() {
+    assertOrder(
+        List.of(call("overdue"), yielding("new", null), yielding("joined", unit(1, false))),
+        "overdue", "joined", "new");
+  }
+
+  @Test
+  void a_unit_that_holds_no_lock_passes_no_call() {
+    assertOrder(List.of(yielding("new", null), yielding("opens", unit(1, true))), "new", "opens");
+  }
+
+  private void assertOrder(List<Call> arrivals, String... expected) {
+    arrivals.forEach(mailbox::add);
+    threads.remove().run();
+    assertThat(events).containsExactly(expected);
+  }
+
+  private static JoinedCall unit(long began, boolean opens) {
+    return new JoinedCall(new UnitId("coordinator", began, new UUID(0, 0), 1), opens, 1);
+  }
+
+  private Call yielding(String name, @Nullable JoinedCall joined) {
+    return new Call(name, () -> {}) {
+      @Override
+      public @Nullable JoinedCall joins() {
+        return joined;
+      }
+
+      @Override
+      public boolean yieldsToUnits() {
+        return true;
+      }
+    };
+  }
+
+  @Test
   void a_call_without_a_thread_is_refused_and_the_next_call_can_run() {
     boolean[] full = {true};
     Mailbox rejecting = new Mailbox(

@@ -1,5 +1,7 @@
 package io.supervised.engine.feature.unit;
 
+import io.supervised.engine.base.thread.Batch;
+import java.util.concurrent.atomic.AtomicReference;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
@@ -172,7 +174,9 @@ final class SimulatedEntity {
             .result()
             .thenCompose(run -> run.orElseGet(Verdict.UNDECIDED::now));
       }
-      return settle(request);
+      AtomicReference<CompletionStage<Verdict>> verdict = new AtomicReference<>();
+      Batch.run(() -> verdict.set(settle(request))); // as the reader of a socket does
+      return verdict.get();
     }
 
     private CompletionStage<Verdict> settle(UnitRequest request) {

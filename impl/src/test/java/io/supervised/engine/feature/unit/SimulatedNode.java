@@ -189,6 +189,11 @@ final class SimulatedNode implements NodeUnits.Transport {
     }
 
     @Override
+    public boolean yieldsToUnits() {
+      return true;
+    }
+
+    @Override
     public boolean mayCreate() {
       return true;
     }
