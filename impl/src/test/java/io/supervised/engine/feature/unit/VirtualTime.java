@@ -73,7 +73,7 @@ final class VirtualTime implements InstantSource {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** The threads of a node, whose timers end with it. */
+  /** The threads of a node. Once killed, it sets no timer, but its stop may wait for one that is already set. */
   ChildThreads threads(BooleanSupplier alive) {
     Executor pool = task -> after(random.nextInt(3), task);
     return new ChildThreads(
@@ -99,8 +99,9 @@ final class VirtualTime implements InstantSource {
 
       @Override
       public ScheduledFuture<?> schedule(Runnable task, long millis) {
+        boolean set = alive.getAsBoolean();
         return VirtualTime.this.schedule(TimeUnit.MILLISECONDS.toNanos(millis), () -> {
-          if (alive.getAsBoolean()) {
+          if (set) {
             task.run();
           }
         });
