@@ -44,8 +44,11 @@ final class Decisions {
 
   private final AtomicBoolean writing = new AtomicBoolean();
 
-  /** Whether the last write had a decision, or has failed and may have had one. */
+  /** Whether the last write had a decision, or has failed and may have left one or an ended intent. */
   private volatile boolean stored;
+
+  /** Whether the replicated record may have an intent. */
+  private volatile boolean intentStored;
 
   private static final class Progress {
     final Instant since = TaskClock.current().now();
@@ -58,6 +61,7 @@ final class Decisions {
     this.context = child.commitContext();
     this.keeper = keeper;
     this.node = node;
+    this.intentStored = keeper.unitLock() != null;
   }
 
   /**
@@ -87,8 +91,10 @@ final class Decisions {
   /** Called in the order of the writes. Does not block. */
   void written(Ledger ledger, WriteOutcome outcome) {
     List<Decision> decisions = ledger.units().decisions();
+    boolean locked = ledger.units().intent() != null;
+    intentStored = locked || (intentStored && !outcome.isSafe());
     if (!outcome.isSafe()) {
-      stored |= !decisions.isEmpty();
+      stored |= !decisions.isEmpty() || (intentStored && !locked); // nobody repeats an abort
       return;
     }
     stored = !decisions.isEmpty();
