@@ -68,7 +68,7 @@ public final class TaskLocal<T> {
     return null;
   }
 
-  /** The value of the innermost block on this thread, even if that is of a waiting task; null outside of any. */
+  /** As {@link #get}, but does not search the stack, so it may return the value of a waiting task. */
   @SuppressWarnings("unchecked") // only with() binds this variable
   public @Nullable T ofThread() {
     Binding each = INNERMOST.get();

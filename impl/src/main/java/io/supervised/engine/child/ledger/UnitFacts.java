@@ -1,10 +1,10 @@
 package io.supervised.engine.child.ledger;
 
-import java.util.ArrayList;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +35,7 @@ public record UnitFacts(@Nullable Intent intent, List<Decision> decisions) {
   }
 
   public boolean hasDecided(UnitId id) {
-    for (Decision decision : decisions) {
-      if (decision.id().equals(id)) {
-        return true;
-      }
-    }
-    return false;
+    return decisions.stream().anyMatch(decision -> decision.id().equals(id));
   }
 
   public UnitFacts withIntent(@Nullable Intent other) {

@@ -33,7 +33,8 @@ public record UnitId(String coordinator, long began, UUID unit, int attempt) {
 
   /** Whether this unit is the older one, or this attempt replaces the other. */
   public boolean precedes(UnitId other) {
-    int order = began == other.began ? unit.compareTo(other.unit) : Long.compare(began, other.began);
+    int order =
+        began == other.began ? unit.compareTo(other.unit) : Long.compare(began, other.began);
     return order == 0 ? attempt > other.attempt : order < 0;
   }
 

@@ -1,7 +1,7 @@
 package io.supervised.engine.child.mailbox;
 
-import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.base.thread.TaskClock;
+import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.UnitId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

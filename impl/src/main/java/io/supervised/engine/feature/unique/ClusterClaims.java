@@ -1,11 +1,8 @@
 package io.supervised.engine.feature.unique;
 
-import java.util.function.IntConsumer;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.feature.query.IndexedTypes;
 import io.supervised.engine.feature.query.QueryRunner;
 import io.supervised.engine.feature.query.QuerySource;
@@ -21,10 +18,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** Takes claims at the registrars of their segments, and finds the holders of values by queries. Thread-safe. */

@@ -121,8 +121,9 @@ final class Coordinator {
         ? held.thenApply(this::detach)
         : CompletableFuture.completedFuture(detach(result));
     return committed
-        .thenCompose(value -> (last.attempt() == 0 ? decisions.whenApplied() : decisions.whenApplied(last))
-            .<@Nullable Object>thenApply(applied -> value))
+        .thenCompose(
+            value -> (last.attempt() == 0 ? decisions.whenApplied() : decisions.whenApplied(last))
+                .<@Nullable Object>thenApply(applied -> value))
         .whenCompleteAsync(
             (value, failed) -> {},
             context.turn().replyExecutor(false, method.getReturnType().isPrimitive()));

@@ -1,8 +1,8 @@
 package io.supervised.engine.feature.unit;
 
-import io.supervised.engine.base.thread.Batch;
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.TaskClock;
 import io.supervised.engine.child.activation.CallFilter;
 import io.supervised.engine.child.activation.Invocation;
@@ -331,13 +331,10 @@ final class Participant {
     if (!holds(id)) {
       return otherwise.get();
     }
-    UnitTask task = new UnitTask(
-        child,
-        () -> holds(id)
-            ? end(commit).thenApply(safe -> safe ? outcome : Verdict.UNDECIDED)
-            : otherwise.get(),
-        Verdict.UNDECIDED,
-        new CompletableFuture<>());
+    Supplier<CompletionStage<Verdict>> work = () -> holds(id)
+        ? end(commit).thenApply(safe -> safe ? outcome : Verdict.UNDECIDED)
+        : otherwise.get();
+    UnitTask task = new UnitTask(child, work, Verdict.UNDECIDED, new CompletableFuture<>());
     if (!commit || !Batch.runAtEnd(() -> commitHere(task))) {
       child.enqueue(task);
     }
@@ -364,11 +361,9 @@ final class Participant {
 
   /** Whether the instance has the state of the unit, and no creation or initial value depends on the commit. */
   private boolean commitsByWriteAlone() {
-    Hold present = hold;
-    return present != null
-        && !present.lock.isInherited()
-        && !present.lock.creates()
-        && keeper.replication().provisional() == null;
+    UnitLock lock = keeper.unitLock();
+    boolean checked = keeper.replication().provisional() == null;
+    return lock != null && !lock.isInherited() && !lock.creates() && checked;
   }
 
   /** Asks for an outcome that is overdue. To be called periodically. */

@@ -48,9 +48,9 @@ record UnitTask(
   /** Called in the turn. */
   void run() {
     try {
-        var unused = work.get()
-            .whenComplete(
-                (verdict, failed) -> result.complete(failed == null ? verdict : Verdict.UNDECIDED));
+      var unused = work.get()
+          .whenComplete(
+              (verdict, failed) -> result.complete(failed == null ? verdict : Verdict.UNDECIDED));
     } catch (RuntimeException | Error failed) {
       ChildLog.LOG.callBroken(child.plan().name(), failed);
       result.complete(Verdict.UNDECIDED);

@@ -95,15 +95,22 @@ class MailboxTest {
   @Test
   void joined_calls_run_first_and_the_oldest_before_the_others() {
     assertOrder(
-        List.of(yielding("new", null), yielding("young", unit(2, false)), yielding("old", unit(1, false))),
-        "old", "young", "new");
+        List.of(
+            yielding("new", null),
+            yielding("young", unit(2, false)),
+            yielding("old", unit(1, false))),
+        "old",
+        "young",
+        "new");
   }
 
   @Test
   void a_joined_call_stays_behind_a_call_that_does_not_yield() {
     assertOrder(
         List.of(call("overdue"), yielding("new", null), yielding("joined", unit(1, false))),
-        "overdue", "joined", "new");
+        "overdue",
+        "joined",
+        "new");
   }
 
   @Test

@@ -4,19 +4,19 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.feature.unit.LostRequests;
-import io.supervised.engine.feature.unit.NodeUnits;
-import io.supervised.engine.child.ledger.UnitId;
-import io.supervised.engine.segment.registrar.SegmentPart;
-import io.supervised.engine.registry.Consistency;
-import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
-import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.feature.query.QueryCluster;
+import io.supervised.engine.feature.unit.LostRequests;
+import io.supervised.engine.feature.unit.NodeUnits;
+import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.Consistency;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.segment.registrar.SegmentPart;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -60,7 +60,8 @@ class SegmentClaimsTest {
   }
 
   private static List<Claim> take(ClaimCluster claims, int slot, String owner) {
-    List<Claim> wanted = List.of(new Claim(slot, owner, new UnitId(owner, 0, UUID.randomUUID(), 1)));
+    List<Claim> wanted =
+        List.of(new Claim(slot, owner, new UnitId(owner, 0, UUID.randomUUID(), 1)));
     assertThat(claims.take(claims.segmentOf(slot), wanted, SOON).join()).isEmpty();
     return wanted;
   }

@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Entities;
-import io.supervised.UnitOfWork;
-import io.supervised.engine.base.thread.Batch;
-import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.unit.UnitRequest;
-import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
+import io.supervised.UnitOfWork;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
-import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.base.thread.Batch;
+import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.unit.OpenUnit;
+import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.feature.query.QueryCluster;
-import java.util.concurrent.CompletionStage;
+import io.supervised.engine.node.NodeWiring;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +76,8 @@ class ParticipantTest {
         .until(
             () -> node.host
                 .activationOf(entity)
-                .filter(child -> child.isRunning() && child.keeper().unitLock().isInherited() == inherited)
+                .filter(child ->
+                    child.isRunning() && child.keeper().unitLock().isInherited() == inherited)
                 .flatMap(ParticipantTest::commitIfIdle),
             Optional::isPresent)
         .orElseThrow();
@@ -84,7 +85,8 @@ class ParticipantTest {
 
   /** No worker can take a task from the mailbox meanwhile. */
   private static Optional<Boolean> commitIfIdle(LiveChild child) {
-    String commit = new UnitRequest(UnitRequest.Kind.COMMIT, child.keeper().unitLock().id()).text();
+    String commit =
+        new UnitRequest(UnitRequest.Kind.COMMIT, child.keeper().unitLock().id()).text();
     synchronized (child.mailbox()) {
       if (child.mailbox().isBusy()) {
         return Optional.empty();

@@ -1,9 +1,8 @@
 package io.supervised.engine.feature.unit;
 
-import io.supervised.engine.base.thread.Batch;
-import java.util.concurrent.atomic.AtomicReference;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.activation.ActivationOutcome;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The replicas and the segment of one entity. Each activation has a node of its own. A replaced activation can
