@@ -81,10 +81,8 @@ record ChildReporter(
       events.postChildEvent(new ChildStopped(event(child)));
     }
     String name = child.plan().name();
-    parts
-        .segments
-        .table()
-        .on(child.plan().segment(), held -> held.ended(name, child.token(), ending));
+    int segment = child.plan().segment();
+    parts.segments.table().on(segment, held -> held.ended(name, child.token(), ending));
     if (ending.activeMillis() < 0) {
       startFailed.accept(name);
     }
@@ -96,10 +94,8 @@ record ChildReporter(
       BiFunction<SegmentPassivation, String, CompletionStage<T>> question) {
     String name = child.plan().name();
     int segment = child.plan().segment();
-    return parts
-        .segments
-        .table()
-        .ask(segment, absent, held -> question.apply(new SegmentPassivation(held), name));
+    var table = parts.segments.table();
+    return table.ask(segment, absent, held -> question.apply(new SegmentPassivation(held), name));
   }
 
   private static ChildEvent event(LiveChild child) {

@@ -41,11 +41,8 @@ record ActivationStart(
         child.end().finish();
       }
     };
-    child
-        .plan()
-        .state()
-        .awaitEntry()
-        .ifPresentOrElse(entry -> child.end().resumeStartAfter(entry, rest), rest);
+    var awaited = child.plan().state().awaitEntry();
+    awaited.ifPresentOrElse(entry -> child.end().resumeStartAfter(entry, rest), rest);
   }
 
   private @Nullable Instance create() {

@@ -24,11 +24,9 @@ public record EntityType(String name) {
   private static final char SEPARATOR = '/';
   private static final char ESCAPE = '\u2426';
   private static final int FLIPPED_BITS = 0x2400;
-  private static final String LENGTH = "{1," + Entities.MAX_ID_LENGTH + "}";
-
-  /** The first alternative matches the usual id without a recursion for each character. */
-  private static final String ID = "(?:[^\\u2426]" + LENGTH
-      + "|(?:[^\\u2426]|\\u2426[\\u2400-\\u241f\\u247f-\\u249f\\uf800-\\uffff&])" + LENGTH + ")";
+  private static final String ID =
+      "(?:[^\\u2426]|\\u2426[\\u2400-\\u241f\\u247f-\\u249f\\uf800-\\uffff&])" + "{1,"
+          + Entities.MAX_ID_LENGTH + "}";
 
   /** The entity type that a class declares, if any. */
   public static Optional<EntityType> of(Class<?> type) {
@@ -63,6 +61,14 @@ public record EntityType(String name) {
   /** Matches the child names of this type. */
   public Pattern names() {
     return Pattern.compile(Pattern.quote(prefix()) + ID);
+  }
+
+  /** Recognizes those of the {@link #names} that have no escape, much faster than the pattern. */
+  boolean hasPlainName(String child) {
+    String prefix = prefix();
+    return child.startsWith(prefix)
+        && child.indexOf(ESCAPE) < 0
+        && isId(child.substring(prefix.length()));
   }
 
   public static boolean isId(String id) {

@@ -135,7 +135,8 @@ public record SupervisedBean(
   /** Whether a call starts an absent child with this name, as it is known within its supervisor. */
   public boolean startsOnDemand(String child) {
     OnDemand demand = policy.onDemand().orElse(null);
-    return demand != null && demand.names().matcher(child).matches();
+    return (entity().isPresent() && entity().get().hasPlainName(child))
+        || (demand != null && demand.names().matcher(child).matches());
   }
 
   public boolean hasTransactionalState() {
