@@ -328,7 +328,7 @@ final class CallOutbox {
       long now,
       Function<PendingCall, Outcome> outcome,
       List<Runnable> completions) {
-    return calls.values().removeIf(call -> {
+    return !calls.isEmpty() && calls.values().removeIf(call -> {
       boolean late = call.isExpired(now, broken);
       if (late) {
         completions.add(() -> call.complete(outcome.apply(call)));

@@ -190,9 +190,9 @@ public record CallSender(
       return Waits.get(call.outcome(), remaining, TimeUnit.NANOSECONDS);
     } catch (TimeoutException timeout) {
       outgoing.expire(call.child(), local.now());
-      call.complete(local
-          .outcomes()
-          .timedOut(call, local.cluster().self())); // no effect: the call has already ended
+      // The call has left its outbox, but a concurrent sweep may have yet to complete it.
+      PendingCall.Transmission sent = call.transmission();
+      call.complete(local.outcomes().timedOut(call, sent == null ? null : sent.host()));
       return Waits.join(call.outcome());
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);

@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import java.lang.management.ManagementFactory;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Child;
@@ -201,6 +202,8 @@ public final class NodeWiring {
         timer.executor());
     threads.afterEachCallback(configuration.calls().propagation()::afterCallback);
     lifecycle.onStop(Stage.THREADS, threads::close);
+    // Infinispan's blocking pool would otherwise create this server during the first failover.
+    lifecycle.onJoin(() -> lifecycle.blocking.after(2_000, ManagementFactory::getPlatformMBeanServer));
     EventDispatcher events =
         new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
     OpeningSegments opening = new OpeningSegments(loop, clock);

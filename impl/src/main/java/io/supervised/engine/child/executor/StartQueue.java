@@ -1,5 +1,6 @@
 package io.supervised.engine.child.executor;
 
+import java.lang.management.ThreadMXBean;
 import io.supervised.engine.base.thread.Scheduler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 public final class StartQueue {
 
   private static final long SAMPLE_MILLIS = 5;
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /** A start that takes longer counts as blocked, so that none can hold up the others. */
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -115,7 +117,7 @@ public final class StartQueue {
 
   /** A thread that reads a socket is runnable, but in native code. The JVM tells nothing about a virtual thread. */
   private static boolean waits(Thread thread) {
-    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+    ThreadInfo info = THREADS.getThreadInfo(thread.getId());
     return info == null
         || info.isInNative()
         || info.getThreadState() == Thread.State.WAITING

@@ -35,7 +35,7 @@ public record UnitFacts(@Nullable Intent intent, List<Decision> decisions) {
   }
 
   public boolean hasDecided(UnitId id) {
-    return decisions.stream().anyMatch(decision -> decision.id().equals(id));
+    for (Decision decision : decisions) { if (decision.id().equals(id)) { return true; } } return false;
   }
 
   public UnitFacts withIntent(@Nullable Intent other) {

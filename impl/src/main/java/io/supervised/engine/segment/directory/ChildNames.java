@@ -45,10 +45,12 @@ public record ChildNames(
 
   /** Every call checks its name, so this uses no stream. */
   private static boolean hasValidCharacters(String name) {
-    for (int at = 0; at < name.length(); at = name.offsetByCodePoints(at, 1)) {
-      if (isInvalidCharacter(name.codePointAt(at))) {
+    for (int at = 0; at < name.length(); ) {
+      int character = name.codePointAt(at);
+      if ((character < ' ' || character > '~') && isInvalidCharacter(character)) {
         return false;
       }
+      at += Character.charCount(character);
     }
     return true;
   }
