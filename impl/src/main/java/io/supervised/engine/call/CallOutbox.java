@@ -328,13 +328,14 @@ final class CallOutbox {
       long now,
       Function<PendingCall, Outcome> outcome,
       List<Runnable> completions) {
-    return !calls.isEmpty() && calls.values().removeIf(call -> {
-      boolean late = call.isExpired(now, broken);
-      if (late) {
-        completions.add(() -> call.complete(outcome.apply(call)));
-      }
-      return late;
-    });
+    return !calls.isEmpty()
+        && calls.values().removeIf(call -> {
+          boolean late = call.isExpired(now, broken);
+          if (late) {
+            completions.add(() -> call.complete(outcome.apply(call)));
+          }
+          return late;
+        });
   }
 
   /** Whether an asynchronous call that was sent before the given one has not ended. */

@@ -1,6 +1,5 @@
 package io.supervised.engine.node;
 
-import java.lang.management.ManagementFactory;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Child;
@@ -88,6 +87,7 @@ import io.supervised.engine.segment.passivation.OnDemandChildren;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -203,7 +203,8 @@ public final class NodeWiring {
     threads.afterEachCallback(configuration.calls().propagation()::afterCallback);
     lifecycle.onStop(Stage.THREADS, threads::close);
     // Infinispan's blocking pool would otherwise create this server during the first failover.
-    lifecycle.onJoin(() -> lifecycle.blocking.after(2_000, ManagementFactory::getPlatformMBeanServer));
+    lifecycle.onJoin(
+        () -> lifecycle.blocking.after(2_000, ManagementFactory::getPlatformMBeanServer));
     EventDispatcher events =
         new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
     OpeningSegments opening = new OpeningSegments(loop, clock);

@@ -1,9 +1,9 @@
 package io.supervised.engine.child.executor;
 
-import java.lang.management.ThreadMXBean;
 import io.supervised.engine.base.thread.Scheduler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

@@ -35,7 +35,12 @@ public record UnitFacts(@Nullable Intent intent, List<Decision> decisions) {
   }
 
   public boolean hasDecided(UnitId id) {
-    for (Decision decision : decisions) { if (decision.id().equals(id)) { return true; } } return false;
+    for (Decision decision : decisions) {
+      if (decision.id().equals(id)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public UnitFacts withIntent(@Nullable Intent other) {

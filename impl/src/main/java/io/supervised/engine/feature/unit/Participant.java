@@ -359,7 +359,10 @@ final class Participant {
     }
   }
 
-  /** Whether the instance has the state of the unit, and no creation or initial value depends on the commit. */
+  /**
+   * Whether the instance has the state of the unit, and no creation or initial value depends on the commit. The write
+   * then reads nothing, because this activation has already written the intent.
+   */
   private boolean commitsByWriteAlone() {
     UnitLock lock = keeper.unitLock();
     boolean checked = keeper.replication().provisional() == null;
