@@ -22,6 +22,7 @@ import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;
 import java.math.BigDecimal;
@@ -267,6 +268,8 @@ class QueriesTest {
         assertThat(all.equalTo("number", 0).ids())
             .containsExactlyElementsOf(idsOf(each -> each.number() == 0));
       }
+      // The handoff of a segment would wait for the blocked call, and the query for that handoff.
+      await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
       moveDuringQuery(a, model.keySet().iterator().next());
       QueryCluster.awaitPassivation(a);
       int before = activations.get();
