@@ -47,7 +47,8 @@ public record Transfers(String name, Workload workload, Product peer, int turns)
       Counts counts = new Counts(cluster);
       long before = cluster.sum("transfers");
       var unusedSample = Turn.measure(cluster, Workload.IN_FLIGHT, first(MANY));
-      counts.report(name + ", 1,000 accounts", (double) (cluster.sum("transfers") - before), figures);
+      counts.report(
+          name + ", 1,000 accounts", (double) (cluster.sum("transfers") - before), figures);
       report(name + ", 1,000 accounts", many, product, figures);
       report(name + ", 10 accounts", few, product, figures);
     }
