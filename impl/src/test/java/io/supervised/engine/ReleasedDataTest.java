@@ -83,6 +83,7 @@ class ReleasedDataTest {
   private static final String WITH_ENTITIES = "796a1f22";
   private static final String WITH_LOANS = "06f1e28b";
   private static final String WITH_UNITS = "52950ac9";
+  private static final String WITH_PAUSES = "0b7fe460";
 
   private static final String INDEX_ROWS =
       "SELECT i::text FROM supervised_index i WHERE summary IS NOT NULL ORDER BY state_id, term";
@@ -98,7 +99,7 @@ class ReleasedDataTest {
   private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS})
+  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
   void a_journal_opens(String release) throws IOException {
     Files.write(directory.resolve("only-1-1.journal"), released(release, "bank.journal"));
     try (ReleasedBank bank = new ReleasedBank()) {
@@ -118,7 +119,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS})
+  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
   void the_indexed_table_of_a_strict_store_opens(String release) throws IOException, SQLException {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:released-strict-bank-" + release);
@@ -131,7 +132,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_LOANS, WITH_UNITS})
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES})
   @Tag("processes")
   void the_tables_of_postgresql_open_and_their_index_rows_stay(String release)
       throws IOException, SQLException {
@@ -150,7 +151,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_LOANS, WITH_UNITS})
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES})
   @Tag("processes")
   void queries_are_answered_from_the_kept_summaries_alone(String release)
       throws IOException, SQLException {
@@ -216,7 +217,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS})
+  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
   void a_backup_is_restored(String release) throws IOException {
     Path backup = Files.write(directory.resolve("bank.backup"), released(release, "bank.backup"));
     try (ReleasedBank bank = new ReleasedBank()) {
@@ -226,11 +227,32 @@ class ReleasedDataTest {
     }
   }
 
+  @Test
+  void an_interrupted_restore_keeps_its_pause_and_is_resumed(@TempDir Path store)
+      throws IOException {
+    Files.write(store.resolve("only-1-1.journal"), released(WITH_PAUSES, "restoring.journal"));
+    Path backup =
+        Files.write(directory.resolve("bank.backup"), released(WITH_PAUSES, "bank.backup"));
+    try (ReleasedBank bank = new ReleasedBank()) {
+      ClusterSupervisor node = bank.start(store);
+      assertThatThrownBy(() -> bank.office().call(Office::notices))
+          .hasMessageContaining("SUPV01790");
+
+      BackupCluster.command(node, 0, "restore", backup);
+
+      assertWhole(WITH_PAUSES, bank, node);
+    }
+  }
+
+  private static boolean hasUnits(String release) {
+    return List.of(WITH_UNITS, WITH_PAUSES).contains(release);
+  }
+
   /** Unlike a backup, a store also has the claims of open units. */
   private static void assertStoreWhole(String release, ReleasedBank bank, ClusterSupervisor node) {
     LostRequests requests = bank.deposits.lostRequests();
     List<Claim> stored = requests.heldClaims();
-    assertThat(stored).hasSize(release.equals(WITH_UNITS) ? 4 : 0);
+    assertThat(stored).hasSize(hasUnits(release) ? 4 : 0);
     assertWhole(release, bank, node);
     assertThat(stored)
         .as("this version gives a value the same slot")
@@ -240,7 +262,7 @@ class ReleasedDataTest {
 
   private static void assertWhole(String release, ReleasedBank bank, ClusterSupervisor node) {
     List<String> cards = release.equals(WITHOUT_ENTITIES) ? List.of() : CARDS;
-    List<Integer> loans = List.of(WITH_LOANS, WITH_UNITS).contains(release) ? NUMBERS : List.of();
+    List<Integer> loans = release.equals(WITH_LOANS) || hasUnits(release) ? NUMBERS : List.of();
     await()
         .atMost(SOON)
         .until(() -> node.countPassivatedChildren() == 1 + cards.size() + loans.size());
@@ -250,7 +272,7 @@ class ReleasedDataTest {
       assertCursorsContinue(release, bank.loans());
       assertAdaptedValuesAndCronReminder(bank.loans());
     }
-    if (release.equals(WITH_UNITS)) {
+    if (hasUnits(release)) {
       assertOnlyTheDecidedUnitCommits(bank.deposits);
       assertOnlyCommittedValuesAreTaken(bank.deposits.entities());
     }

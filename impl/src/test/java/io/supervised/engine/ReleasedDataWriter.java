@@ -2,6 +2,7 @@ package io.supervised.engine;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.base.format.GoldenFile;
@@ -62,8 +63,22 @@ final class ReleasedDataWriter {
     }
     compress(Files.readAllBytes(backup), target.resolve("bank.backup.gz"));
     compress(Files.readAllBytes(onlyJournalIn(work)), target.resolve("bank.journal.gz"));
+    compress(
+        interruptedRestore(backup, work.resolve("restoring")),
+        target.resolve("restoring.journal.gz"));
     compress(h2Tables().getBytes(US_ASCII), target.resolve("bank.sql.gz"));
     compress(postgreSqlTables().getBytes(UTF_8), target.resolve("bank.postgresql.gz"));
+  }
+
+  /** The journal of a node that is paused, and has loaded a part of the backup. */
+  private static byte[] interruptedRestore(Path backup, Path store) throws IOException {
+    try (ReleasedBank bank = new ReleasedBank()) {
+      SteppedRestore restore =
+          new SteppedRestore(bank.start(Files.createDirectory(store)), backup, false);
+      assertThatThrownBy(() -> restore.halfway(SteppedRestore::fail))
+          .hasMessageContaining("SUPV01466");
+    }
+    return Files.readAllBytes(onlyJournalIn(store));
   }
 
   /** The cursor after the first five rows of each query. */

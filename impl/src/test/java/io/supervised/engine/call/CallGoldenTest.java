@@ -2,8 +2,11 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.SupervisedEntity;
+import io.supervised.UnitOfWork;
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.call.contract.MethodContract;
 import io.supervised.engine.call.frame.CallFrame;
 import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.CallHeaders;
@@ -38,6 +41,16 @@ class CallGoldenTest {
   private static final JoinedCall JOINED =
       new JoinedCall(new UnitId("account/a", 9, new UUID(10, 11), 12), false, 13);
 
+  record Total(long cents) {}
+
+  @SupervisedEntity
+  static class Till {
+    @UnitOfWork
+    public Total sum(List<String> items, int price) {
+      return new Total((long) items.size() * price);
+    }
+  }
+
   private static Stream<CallFrame> frames() {
     return Stream.concat(
         Stream.of(
@@ -50,6 +63,15 @@ class CallGoldenTest {
                 .encode()),
             request(
                 new CallHeaders(CallIdentity.Keyed.of("key"), JOINED, List.of(), true).encode()),
+            request(CallHeaders.NONE
+                .withIdentity(new CallIdentity.Keyed(new UUID(9, 10), 11))
+                .existingOnly()
+                .firstSentAt(12)
+                .encode("contract")),
+            new CallFrame.Request(CALL, "cart", 9, 10, 11, List.of(), CONTENT, List.of(), true),
+            new CallFrame.UnitProbe(
+                new CallFrame.Probe(TO, 9, List.of("left"), CALL), JOINED.id(), true),
+            new CallFrame.GiveWay(9, List.of("left", "right")),
             new CallFrame.Returned(CALL, CONTENT),
             new CallFrame.Threw(CALL, CONTENT),
             new CallFrame.Unsendable(CALL, "message", "type", "path"),
@@ -102,6 +124,14 @@ class CallGoldenTest {
         new Committed(new Reply(Kind.DONE, "cart"), new Snapshot(9, new byte[] {10})).encoded();
     new GoldenFile("reads").assertProducedBy(Stream.of(GoldenFile.line("committed", bytes)));
     assertThat(Committed.decoded(bytes).encoded()).isEqualTo(bytes);
+  }
+
+  @Test
+  void a_contract_has_the_released_facts() throws NoSuchMethodException {
+    long method = MethodTable.key(Till.class.getMethod("sum", List.class, int.class));
+    new GoldenFile("contract")
+        .assertProducedBy(
+            MethodContract.expectedOf(List.of(), Till.class, method).lines());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.FormerNames;
 import io.supervised.Keep;
+import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.Release;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +93,15 @@ class CarriedFieldsTest {
     assertThat(((Address) before.readEvent(stored, lacking::addAll)).city).isEqualTo("Oslo");
     assertThat(lacking).isEmpty();
     assertThat(((Place) after.readEvent(stored)).zip).isEqualTo("0150");
+  }
+
+  @Test
+  void a_message_with_a_carried_field_has_the_released_bytes() {
+    GoldenFile released = new GoldenFile("carried-fields");
+
+    released.assertProducedBy(
+        Stream.of(GoldenFile.line("message", before.write(received("0150")))));
+    assertThat(((Place) after.readEvent(released.bytes("message"))).zip).isEqualTo("0150");
   }
 
   @Test

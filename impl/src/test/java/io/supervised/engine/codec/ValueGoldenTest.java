@@ -3,6 +3,7 @@ package io.supervised.engine.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.codec.mapping.CallValues;
 import java.io.IOException;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +80,21 @@ class ValueGoldenTest {
             .as(label)
             .usingRecursiveComparison()
             .isEqualTo(values));
+  }
+
+  /** A node of 0.1.0-M7 writes the document until it has learned the format level. */
+  @Test
+  void flat_collections_have_the_released_bytes_and_are_read() {
+    Codec codec = Codecs.open().with(() -> 6, CallValues::new);
+    Object[] values = {List.of(1, 2), new ArrayList<>(List.of("a")), new HashMap<>(Map.of("b", 3L))
+    };
+    GoldenFile released = new GoldenFile("flat-collections");
+
+    released.assertProducedBy(Stream.of(
+        GoldenFile.line("flat", codec.encodeForWire(values, "argument")),
+        GoldenFile.line("document", codec.encode(values, "argument"))));
+    assertThat(Codecs.decode(codec, released.bytes("flat"))).isEqualTo(values);
+    assertThat(Codecs.decode(codec, released.bytes("document"))).isEqualTo(values);
   }
 
   /** The bytes depend on the JDK, so only the reader is checked. */

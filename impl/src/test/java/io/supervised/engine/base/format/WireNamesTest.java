@@ -39,6 +39,8 @@ class WireNamesTest {
       "ScopedEntities$SerialForm",
       "codec.References$Reference",
       "child.unit.UnitRequest$Kind",
+      "child.bean.RecordMethods",
+      "feature.unit.Footprint$Kind",
       "call.SerializedChild");
 
   private final Set<Class<?>> visited = new HashSet<>();

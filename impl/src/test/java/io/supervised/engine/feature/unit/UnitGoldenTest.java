@@ -33,6 +33,16 @@ class UnitGoldenTest {
       new UnitRequest(UnitRequest.Kind.ASK, ID),
       new UnitRequest(UnitRequest.Kind.DECIDE, ID, List.of("user/ü b", "user/c")));
 
+  private static final Vote UNCHANGED = new Vote(
+      "user/b",
+      "result",
+      false,
+      List.of("user/c"),
+      List.of(),
+      List.of(
+          new Footprint.Note(Footprint.Kind.LOOKED_UP, "user/c", ""),
+          new Footprint.Note(Footprint.Kind.REPLAYED, "user/b", "digest")));
+
   @Test
   void messages_have_the_released_text() {
     UNITS.assertProducedBy(Stream.concat(
@@ -40,6 +50,7 @@ class UnitGoldenTest {
         Stream.of(
             line("joined", JOINED.encode()),
             line("vote", vote()),
+            line("unchanged", (List<?>) UNCHANGED.encode()),
             line("claims", Claim.text(CLAIMS)))));
   }
 
@@ -50,6 +61,7 @@ class UnitGoldenTest {
             assertThat(UnitRequest.parse(text(request.kind().name()))).isEqualTo(request));
     assertThat(CallHeaders.decode(parts("joined"))).isEqualTo(JOINED);
     assertThat(Claim.parse(text("claims"))).isEqualTo(CLAIMS);
+    assertThat(Vote.decode("user/b", parts("unchanged"))).isEqualTo(UNCHANGED);
     UnitScope caller = scope();
     assertThat(caller
             .vote("user/a", true, List.of(), caller.count(Vote.decode("user/b", parts("vote"))))
