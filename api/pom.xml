@@ -43,14 +43,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!-- japicmp takes an annotation element with a default for an abstract method -->
-            <excludes>
-              <exclude>io.supervised.DeliveryPolicy#maxConcurrent()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -182,6 +182,9 @@ class RollingUpgradeTest {
       assertThat(command(asked, "backup", logs.resolve("backup-" + asked).toString()))
           .contains("\"warnings\":[]")
           .contains("\"consistency\":\"cluster\"");
+      assertThat(command(asked, "nodes"))
+          .as("an unchanged application is one release")
+          .containsPattern("(\"release\":\"\\p{XDigit}{8}\").*\\1");
     }
     assertThat(command(port + 1, "nodes"))
         .containsPattern(
@@ -190,26 +193,24 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void a_restore_pauses_the_cluster_once_the_previous_release_has_left() throws IOException {
+  void each_version_restores_a_backup_of_the_other_into_a_cluster_of_both() throws IOException {
     int port = TestPorts.draw();
     String[] admin = {"-Dsupervised.admin.port=" + port, "-Dsupervised.admin.token=" + TOKEN};
     String file = logs.resolve("backup").toString();
     BuildProcess old =
         kept(BuildProcess.ofThePreviousBuild("old", site, BuildProcess.PREVIOUS_LEVEL, admin));
-    BuildProcess upgraded =
-        kept(BuildProcess.ofThisBuild("new", site, BuildProcess.PREVIOUS_LEVEL, admin));
-    command(port, "backup", file);
-    assertThat(command(port + 1, "restore", file)).contains("SUPV01485");
+    BuildProcess upgraded = kept(BuildProcess.ofThisBuild("new", site, FormatGate.CURRENT, admin));
     start(CHILDREN, old);
+    areSpreadOver(Set.of("old", "new"), old, upgraded);
     addsUpTo(1, old);
-    assertThat(command(port, "backup", file, "--overwrite")).contains("\"warnings\":[]");
-    assertThat(command(port + 1, "restore", file, "--replace")).contains("SUPV01488");
-    addsUpTo(2, upgraded);
 
-    old.close();
-    areSpreadOver(Set.of("new"), upgraded);
-    assertThat(command(port + 1, "restore", file, "--replace")).contains("\"skipped\":0");
-    addsUpTo(2, upgraded);
+    int count = 1;
+    for (List<Integer> ports : List.of(List.of(port, port + 1), List.of(port + 1, port))) {
+      assertThat(command(ports.get(0), "backup", file, "--overwrite")).contains("\"warnings\":[]");
+      addsUpTo(++count, old);
+      assertThat(command(ports.get(1), "restore", file, "--replace")).contains("\"skipped\":0");
+      addsUpTo(count, upgraded);
+    }
   }
 
   @Test
