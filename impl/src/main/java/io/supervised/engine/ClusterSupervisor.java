@@ -340,10 +340,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     }
     UnitScope unit = UnitScope.current();
     NodeWiring parts = slot.current().map(Node::parts).orElse(null);
-    if (unit == null
-        || unit.runningEntity() != null
-        || parts == null
-        || !parts.formats.allows(RecordMethods.LEVEL)) {
+    if (unit == null || unit.runningEntity() != null || parts == null) {
       throw LedgerLog.LOG.eventOutsideChild(event.getClass().getName());
     }
     unit.fire(new BeanEvent(event, tags, parts.host.deliveries(), entity ->

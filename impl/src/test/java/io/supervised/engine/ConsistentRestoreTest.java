@@ -16,7 +16,6 @@ import io.supervised.engine.TransferBank.Account;
 import io.supervised.engine.TransferBank.Mode;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -219,21 +218,6 @@ class ConsistentRestoreTest {
           .hasMessageContaining("SUPV00366");
 
       assertThat(total(node)).isEqualTo(TOTAL + ACCOUNTS);
-    }
-  }
-
-  @Test
-  void a_node_that_keeps_the_previous_format_level_pauses_too() {
-    try (TransferBank bank = bank(Mode.MEMORY)) {
-      command(bank.open("a").get(0), 0, "backup", backup());
-    }
-    try (TransferBank bank = new TransferBank("level-5", TestNodes::atLevel5)) {
-      ClusterSupervisor node = bank.start("a");
-      assertThat(command(node, 0, "restore", backup())).doesNotContain("SUPV01485");
-      new SteppedRestore(node, backup(), true)
-          .halfway(() ->
-              assertThatThrownBy(() -> account(node, 0).add(1)).hasMessageContaining("SUPV01790"));
-      assertThat(total(node)).isEqualTo(TOTAL);
     }
   }
 

@@ -17,10 +17,6 @@ import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.Committer;
-import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
@@ -31,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,53 +111,6 @@ class PagedParticipantsTest {
       assertThat(log.with("SUPV00154", "SUPV03521")).isEmpty();
     } finally {
       log.close();
-    }
-  }
-
-  /** A destination of level 5 does not read the pages of an intent. */
-  @Test
-  void at_level_5_the_source_of_a_move_completes_the_record() throws IOException {
-    try (PagedBank bank = new PagedBank("paged-move", TestNodes::atLevel5)) {
-      ClusterSupervisor other = bank.start("b");
-      await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(bank.node, other)));
-      bank.lockPayees();
-      AtomicReference<Snapshot> atSource = new AtomicReference<>(Snapshot.NONE);
-      Committer.Observer observer = new Committer.Observer() {
-        @Override
-        public void begun(String key, ChildEntry entry) {
-          if (key.equals(RegistryKey.stateOf("account/keys"))) {
-            entry
-                .savedState()
-                .map(DesiredState.SavedState::state)
-                .filter(record -> !record.isNone())
-                .ifPresent(atSource::set);
-          }
-        }
-
-        @Override
-        public boolean holds(Runnable acknowledgement) {
-          return false;
-        }
-      };
-      for (ClusterSupervisor node : List.of(bank.node, other)) {
-        node.slot
-            .current()
-            .orElseThrow()
-            .parts()
-            .registry
-            .committer()
-            .observers()
-            .add(observer);
-      }
-
-      move(bank, "keys");
-
-      assertThat(Ledger.unitsOf(atSource.get()).intent())
-          .isNotNull()
-          .satisfies(
-              intent -> assertThat(Ledger.of(intent.next()).keys().receipts()).hasSize(KEYS + 1));
-      bank.decide(true);
-      assertWhole(bank, true);
     }
   }
 

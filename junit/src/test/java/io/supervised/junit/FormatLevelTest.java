@@ -26,7 +26,7 @@ class FormatLevelTest {
   record Scans(int scans) {}
 
   @Test
-  void the_features_of_level_5_work_with_a_configured_level_of_4(TestCluster cluster) {
+  void the_features_of_later_levels_work(TestCluster cluster) {
     Child<Parcel> parcel = cluster.node(0).supervisor().entities(Parcel.class).child("early");
 
     CompletionStage<Integer> scanned =

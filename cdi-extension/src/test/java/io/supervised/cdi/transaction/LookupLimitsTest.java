@@ -43,13 +43,9 @@ class LookupLimitsTest {
   private Application node;
   private Entities<Hold> holds;
 
-  private Desk start(int level) {
+  private Desk start() {
     node = Application.start(
-        TestPorts.draw(),
-        Map.of(
-            "supervised.segments", "4", "supervised.cluster.format-level", String.valueOf(level)),
-        Hold.class,
-        Desk.class);
+        TestPorts.draw(), Map.of("supervised.segments", "4"), Hold.class, Desk.class);
     holds = node.supervisor().entities(Hold.class);
     return node.get(Desk.class);
   }
@@ -68,7 +64,7 @@ class LookupLimitsTest {
 
   @Test
   void lookups_do_not_count_towards_the_limit_of_calls() {
-    start(6).run(() -> {
+    start().run(() -> {
       assertThat(IntStream.range(0, UnitOfWork.MAX_ENTITIES + 10))
           .allMatch(id -> holds.ifExists(id).isEmpty());
       holds.get("last").add();
@@ -78,17 +74,8 @@ class LookupLimitsTest {
   }
 
   @Test
-  void the_previous_format_level_answers_without_the_unit() {
-    start(5).run(() -> {
-      holds.get("new").add();
-      assertThat(holds.ifExists("new")).isEmpty();
-    });
-    assertReported();
-  }
-
-  @Test
   void a_lookup_does_not_delay_the_expiry_but_a_call_does() {
-    Desk desk = start(6);
+    Desk desk = start();
     Stream.of("looked up", "called").forEach(id -> holds.get(id).add());
     passivateAndSkip(40);
     desk.run(() -> {

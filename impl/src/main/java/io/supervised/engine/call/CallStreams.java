@@ -3,7 +3,6 @@ package io.supervised.engine.call;
 import io.supervised.SerializationException;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
-import io.supervised.engine.call.contract.MethodContract;
 import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.CallFrame.Request;
 import io.supervised.engine.call.frame.CallFrame.Settled;
@@ -174,13 +173,11 @@ final class CallStreams {
       return true;
     }
     CallHeaders headers = call.headersToSend(incoming.local.clock());
-    boolean foreign = incoming.local.rolloutFor(call.child()).isForeign(to.incarnation())
-        && cluster.allows(MethodContract.LEVEL);
+    boolean foreign = incoming.local.rolloutFor(call.child()).isForeign(to.incarnation());
     List<String> context = foreign ? headers.encode(plans.contractOf(plan)) : headers.encode();
     long due = deadline.getAsLong();
-    boolean marked = blocking && session.knowsBlockingRequests();
     Request request = new Request(
-        id, call.child(), plan.type(), plan.key(), due, call.chain(), arguments, context, marked);
+        id, call.child(), plan.type(), plan.key(), due, call.chain(), arguments, context, blocking);
     return session.send(request, expectMore);
   }
 

@@ -132,7 +132,7 @@ final class DeadlockDetector {
         if (!wait.runs.isEmpty()) {
           follow(wait.call, start, null);
         }
-        if (wait.unit != null && local.cluster().allows(UnitProbe.FORMAT_LEVEL)) {
+        if (wait.unit != null) {
           follow(wait.call, start, wait.unit);
         }
       }
@@ -226,7 +226,7 @@ final class DeadlockDetector {
   /** Only one of the unstarted calls in a cycle is refused: the call to the child whose name sorts first. */
   private boolean isResolvedByAnotherProbe(Blocker blocker, List<String> path) {
     String child = path.get(path.size() - 1);
-    return (blocker.unit() != null && local.cluster().allows(UnitProbe.FORMAT_LEVEL))
+    return blocker.unit() != null
         || (blocker.begun() ? path.size() == 1 : child.compareTo(path.get(0)) < 0);
   }
 

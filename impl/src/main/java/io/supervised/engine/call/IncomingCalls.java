@@ -35,7 +35,7 @@ final class IncomingCalls {
   /** The detail of a refusal by a child that had accepted the call. The level 2 release neither sends nor reads it. */
   static final String FROM_MAILBOX = "mailbox";
 
-  // The details of a refusal for overload. A node of format level 5 ignores them.
+  // The details of a refusal for overload.
   static final String LACKS_TIME = "time";
   static final String LACKS_MEMORY = "memory";
 

@@ -123,7 +123,6 @@ final class PeerSessions {
     private long received; // 0 before the first frame
     private long stamp;
     private long receivedAt;
-    private volatile boolean knowsBlocking;
 
     private Session(SessionKey key, SendQueue queue) {
       this.key = key;
@@ -136,14 +135,6 @@ final class PeerSessions {
 
     NodeId peer() {
       return key.peer();
-    }
-
-    /** Remembered, because the format level is slow to compute, and an incarnation does not lose it. */
-    boolean knowsBlockingRequests() {
-      if (!knowsBlocking) {
-        knowsBlocking = cluster.allows(CallFrame.Request.BLOCKING_LEVEL);
-      }
-      return knowsBlocking;
     }
 
     /** Whether the send queue is so full that no more calls should be sent to the peer. */

@@ -4,7 +4,6 @@ import io.supervised.SerializationException;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.engine.codec.allow.AllowList;
-import io.supervised.engine.codec.tagged.FlatCollection;
 import io.supervised.engine.codec.tagged.TaggedReader;
 import io.supervised.engine.codec.tree.CarriedFields;
 import java.util.ArrayList;
@@ -136,9 +135,7 @@ public final class Codec {
   /** As {@link #encode}, for bytes that are sent to a member, and neither stored nor compared. */
   public byte[] encodeForWire(@Nullable Object[] values, String label) {
     FieldFormat format = valueCodec.byField();
-    boolean flat = context.formats().allows(FlatCollection.LEVEL);
-    return encode(
-        flat && format != null ? format.flatten(values, false, size -> {}) : values, label);
+    return encode(format != null ? format.flatten(values, false, size -> {}) : values, label);
   }
 
   /**

@@ -64,8 +64,8 @@ final class NodeEventFeed {
       LiveChild child, NodeObservers methods, ChildController controller, KnownMembers present) {
     KnownMembers known = child.bean().everyNode() ? present : controller.knownMembers();
     if (known.equals(KnownMembers.NONE)) {
-      // Release 0.1.0-M6 records no members, but a child cannot have heard of the end of its own
-      // node.
+      // An entry that 0.1.0-M6 has stored lacks the members, but a child cannot have heard of the
+      // end of its own node.
       ClusterNode former = controller.entry().child().map(ChildInfo::node).orElse(child.node());
       known = recent.subList(0, recent.indexOf(present) + 1).stream()
           .filter(members -> members.nodes().contains(former))

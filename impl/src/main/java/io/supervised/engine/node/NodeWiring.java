@@ -454,7 +454,6 @@ public final class NodeWiring {
 
   private OperationContext operations() {
     return new OperationContext(
-        formats,
         names,
         specifications,
         directory,

@@ -108,7 +108,7 @@ final class ProtocolSetup {
     DurableObservers durable = plan.subscriptions().durable();
     List<Set<String>> observed =
         durable.all().stream().map(DurableObservers.Observer::tags).toList();
-    labels.addAll(Releases.labels(plan.beans(), durable.types(), observed));
+    labels.add(Releases.label(plan.beans(), durable.types(), observed));
     if (plan.listener().watchesCluster()
         || !new ChildGroups(plan.beans()).children().isEmpty()) {
       labels.add(OBSERVER_LABEL);

@@ -1,7 +1,6 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.codec.EvolutionLog;
-import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.command.BeanComparison;
 import io.supervised.engine.segment.command.ChildOperations;
@@ -25,7 +24,7 @@ record RolloutWiring(NodeWiring node) {
     node.stateCodec
         .carried()
         .enable(
-            () -> rollout.isForeign(null) && node.formats.allows(CarriedFields.LEVEL),
+            () -> rollout.isForeign(null),
             type -> rollout.reportLoss(EvolutionLog.LOG.notCarried(type), type));
 
     RolloutEnd end =

@@ -6,7 +6,6 @@ import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.node.loop.LeaseGate;
@@ -34,11 +33,6 @@ record RoutingTable(NodeWiring parts, LeaseGate gate, KnownNodes knownNodes)
   @Override
   public List<NodeId> members() {
     return parts.loop.state().members().stream().map(Member::id).toList();
-  }
-
-  @Override
-  public boolean allows(int level) {
-    return FormatLevels.allHave(parts.loop.state().members(), level);
   }
 
   @Override

@@ -33,7 +33,7 @@ public interface NodeOperator {
    */
   CompletionStage<CallReport> calls(List<String> named, int busiest);
 
-  /** The children of this node that would gain from {@code @Pipelined}. A node of 0.1.0-M6 refuses the request. */
+  /** The children of this node that would gain from {@code @Pipelined}. */
   CompletionStage<List<String>> commitBound();
 
   CompletionStage<List<Problem>> problems();
@@ -50,7 +50,7 @@ public interface NodeOperator {
 
   /**
    * Stops or resumes the children of this node, as the marker of the last restore demands. Replies with a paused child
-   * whose instance, observers or incoming calls have yet to end here. A node of 0.1.0-M6 refuses the request.
+   * whose instance, observers or incoming calls have yet to end here.
    */
   CompletionStage<Optional<String>> followRestore();
 

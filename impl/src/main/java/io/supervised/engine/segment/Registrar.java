@@ -29,9 +29,6 @@ public interface Registrar {
   /** The names of the frequent requests whose arguments and replies are so cheap to encode that any thread may handle them. */
   Set<String> BRIEF = Set.of("terminate", "delete", "find", "read");
 
-  /** The format level from which all members have {@link #delete}. */
-  int DELETE_LEVEL = 6;
-
   /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);
 
@@ -110,10 +107,10 @@ public interface Registrar {
    */
   CompletionStage<Reply> refer(String child, int segment, long moves);
 
-  /** Records the start of a restore during which no child may run. A node of 0.1.0-M6 lacks this method. */
+  /** Records the start of a restore during which no child may run. */
   CompletionStage<Reply> pauseForRestore(RestoreMarker marker);
 
-  /** Records the end of a restore, or the start of one without a pause. */
+  /** Records the end of a restore. */
   CompletionStage<Reply> markRestore(RestoreMarker marker);
 
   /** Loads children of a backup without starting them. A child that exists and may not be replaced is a conflict. */
@@ -147,7 +144,7 @@ public interface Registrar {
     public static final Reply ABSENT = of(Kind.ABSENT);
     public static final Reply UNSETTLED = of(Kind.UNSETTLED);
 
-    /** This attempt has had no effect, and will have none. Older nodes take it for any unsettled reply. */
+    /** This attempt has had no effect, and will have none. */
     public static final Reply POSTPONED = new Reply(Kind.UNSETTLED, "postponed");
 
     public static Reply of(Kind kind) {

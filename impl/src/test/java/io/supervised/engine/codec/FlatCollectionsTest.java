@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.mapping.CallValues;
-import io.supervised.engine.codec.tagged.FlatCollection;
 import io.supervised.engine.codec.tagged.Tag;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -164,13 +164,11 @@ class FlatCollectionsTest {
   }
 
   @Test
-  void storedValuesAndThoseForThePreviousReleaseRemainDocuments() {
-    Codec mixed = Codecs.open().with(() -> FlatCollection.LEVEL - 1, CallValues::new);
+  void storedValuesRemainDocuments() {
     Object[] values = {COLLIDING};
-    assertThat(mixed.encodeForWire(values, LABEL))
-        .startsWith(1, Tag.OBJECT)
-        .isEqualTo(CODEC.encode(values, LABEL));
-    assertThat(Codecs.decode(mixed, CODEC.encodeForWire(values, LABEL))).isEqualTo(values);
+    byte[] stored = CODEC.encode(values, LABEL);
+    assertThat(stored).startsWith(1, Tag.OBJECT);
+    assertThat(Codecs.decode(CODEC, stored)).isEqualTo(values);
   }
 
   @Test
@@ -184,7 +182,7 @@ class FlatCollectionsTest {
   }
 
   private static Codec ofNode(Codec codec) {
-    return codec.with(() -> FlatCollection.LEVEL, CallValues::new);
+    return codec.with(() -> FormatGate.CURRENT, CallValues::new);
   }
 
   private static <T> Map<T, T> filled(Map<T, T> map, List<T> keys) {

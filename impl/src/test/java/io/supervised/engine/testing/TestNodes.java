@@ -21,7 +21,6 @@ import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import java.time.Duration;
@@ -217,18 +216,5 @@ public final class TestNodes implements AutoCloseable {
         entries.add("stopped " + stopped.child().name());
       }
     }
-  }
-
-  /** Has a node announce the format level of the previous release. */
-  public static Configuration atLevel5(Configuration usual) {
-    OwnershipOptions old = usual.ownership();
-    return usual.with(new OwnershipOptions(
-        old.lease(),
-        old.quorum(),
-        old.trustsRefusals(),
-        old.available(),
-        old.tieBreaker(),
-        old.waitForSilent(),
-        5));
   }
 }

@@ -66,7 +66,7 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 1458,
       value =
-          "Node '%s' did not answer or runs the previous version, so the backup has the last replicated states of its HANDOFF and EVERY children")
+          "Node '%s' did not answer, so the backup has the last replicated states of its HANDOFF and EVERY children")
   String nodeNotSaved(String node);
 
   @Message(
@@ -125,10 +125,7 @@ public interface BackupLog extends BasicLogger {
           "The node could not buffer the backup in %s: %s. Check the connection, and that java.io.tmpdir is writable and has room for the file")
   NotExecutedException notSpooled(String directory, String reason);
 
-  @Message(
-      id = 1471,
-      value =
-          "Node '%s' did not answer or runs the previous version. Upgrade or stop it before the restore")
+  @Message(id = 1471, value = "Node '%s' did not answer. Restart or stop it before the restore")
   NotExecutedException nodeCannotRestore(String node);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -173,12 +170,6 @@ public interface BackupLog extends BasicLogger {
           "The backup did not include the application's own rows, so they may now disagree with the @TransactionalState of the beans %s. Restore a backup of the database instead, such as one of pg_dump, which has both as of one moment")
   String rowsNotRestored(List<String> beans);
 
-  @Message(
-      id = 1485,
-      value =
-          "Node '%s' runs 0.1.0-M6 or has not answered, so the children were not paused for the restore. If they were called or had work of their own meanwhile, upgrade all nodes and repeat it with --replace")
-  String notPaused(String node);
-
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 1486, value = "The restore waits for %s")
   void waitsFor(String what);
@@ -188,12 +179,6 @@ public interface BackupLog extends BasicLogger {
       value =
           "The cluster has not paused within %s, because the restore still waits for %s. Restart that node")
   NotExecutedException pauseTimedOut(String limit, String what);
-
-  @Message(
-      id = 1488,
-      value =
-          "Nothing was restored: --replace must pause all children, but node '%s' runs 0.1.0-M6 or has not answered. Upgrade or stop it, or restore into an empty cluster")
-  NotExecutedException cannotPause(String node);
 
   @Message(
       id = 1489,
@@ -217,12 +202,6 @@ public interface BackupLog extends BasicLogger {
       id = 1492,
       value = "Check the restored children, because the backup was taken with this warning: %s")
   String takenWithWarning(String warning);
-
-  @Message(
-      id = 1499,
-      value = "Nothing was restored, because the backup lacks pages, and the node is too old to"
-          + " recover them. Restore through a node of this version")
-  String nodeCannotRecover();
 
   @Message(
       id = 7200,

@@ -14,47 +14,23 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Writes the markers of one restore, and has the {@link RestorePause} of each member follow them. Methods block.
- *
- * @param outdated a member that cannot pause, so that none does
- */
-record ClusterPause(BackupContext node, UUID restore, Instant time, Optional<String> outdated) {
+/** Writes the markers of one restore, and has the {@link RestorePause} of each member follow them. Methods block. */
+record ClusterPause(BackupContext node, UUID restore, Instant time) {
 
   /** A wait of this many rounds is logged. */
   private static final int SLOW_ROUNDS = 10;
 
-  /** A member that cannot pause. The format level does not tell, because a node may be configured to keep an old one. */
-  static Optional<String> outdatedMember(BackupContext node) {
-    if (RestorePause.isCertain(node.requireQuorum())) {
-      return Optional.empty();
-    }
-    return node.askOperators(NodeOperator::followRestore).entrySet().stream()
-        .filter(reply -> reply.getValue().isEmpty())
-        .map(Map.Entry::getKey)
-        .findFirst();
-  }
-
-  /** Returns once nothing that the children have begun can have a further effect, or notes why they keep running. */
-  void begin(Consumer<String> notes) {
-    RestoreMarker marker = new RestoreMarker(restore, time, false);
-    if (outdated.isPresent()) {
-      notes.accept(BackupLog.LOG.notPaused(outdated.get()));
-      write(holder -> holder.markRestore(marker));
-    } else {
-      write(holder -> holder.pauseForRestore(marker));
-      awaitMembers();
-    }
+  /** Returns once nothing that the children have begun can have a further effect. */
+  void begin() {
+    write(holder -> holder.pauseForRestore(new RestoreMarker(restore, time, false)));
+    awaitMembers();
   }
 
   /** A member that misses the request resumes after its next poll. */
   void end() {
-    if (outdated.isEmpty()) {
-      awaitMembers(); // one that has rejoined meanwhile may still have had calls in flight
-    }
+    awaitMembers(); // one that has rejoined meanwhile may still have had calls in flight
     write(holder -> holder.markRestore(new RestoreMarker(restore, time, true)));
     var unused = node.askOperators(NodeOperator::followRestore);
   }

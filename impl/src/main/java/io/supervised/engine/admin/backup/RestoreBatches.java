@@ -2,7 +2,6 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.base.limit.Threshold;
 import io.supervised.engine.child.ledger.RecordPages;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
@@ -65,10 +64,7 @@ final class RestoreBatches {
 
   /** A unit of work doubles the ledger of its participant, which may then fit into a call only without the copy. */
   static SavedChild fitted(SavedChild child, BackupContext node) {
-    return size(child) > node.maxCallBytes()
-            && FormatLevels.allHave(node.state().get().members(), RecordPages.LEVEL)
-        ? child.withRecord(RecordPages::shrinkIntent)
-        : child;
+    return size(child) > node.maxCallBytes() ? child.withRecord(RecordPages::shrinkIntent) : child;
   }
 
   /**

@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 
 /**
  * Writes a verified backup into the cluster in three passes, during a {@link ClusterPause}. The first loads the
- * declared children, the second loads the rest, and the third marks those that were active as running. That order
- * matters only if a member cannot pause. Every step is idempotent. Not thread-safe, except for {@link #percent}.
+ * declared children, the second loads the rest, and the third marks those that were active as running. Every step
+ * is idempotent. Not thread-safe, except for {@link #percent}.
  */
 final class RestoreRun {
 
@@ -56,7 +56,6 @@ final class RestoreRun {
   private final RestoreBatches activations;
   private final SegmentMapping segments;
   private final List<String> warnings = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
   private final AtomicLong steps = new AtomicLong();
   private long skipped;
 
@@ -81,16 +80,12 @@ final class RestoreRun {
   RestoreResult apply(SpooledBackup backup) {
     BackupHeader header = summary.header();
     Instant time = Collections.max(List.of(Instant.now(), header.taken()));
-    Optional<String> outdated = ClusterPause.outdatedMember(node);
-    if (mode == Mode.REPLACE && outdated.isPresent()) {
-      throw BackupLog.LOG.cannotPause(outdated.get());
-    }
-    ClusterPause pause = new ClusterPause(node, id, time, outdated);
+    ClusterPause pause = new ClusterPause(node, id, time);
     try {
       if (segments.rehashes()) {
         backup.read(segments::learn);
       }
-      pause.begin(notes::add);
+      pause.begin();
       loadAll(backup, entry -> !RestoreOrder.isOccupied(entry));
       loadAll(backup, RestoreOrder::isOccupied);
       if (mode == Mode.REPLACE) {
@@ -108,6 +103,7 @@ final class RestoreRun {
     }
     long restored = summary.children() - skipped;
     BackupLog.LOG.restored(restored, header.cluster(), header.taken(), skipped);
+    List<String> notes = new ArrayList<>();
     summary.trailer().warnings().stream().map(BackupLog.LOG::takenWithWarning).forEach(notes::add);
     node.transactionalBeans().map(BackupLog.LOG::rowsNotRestored).ifPresent(notes::add);
     notes.forEach(BackupLog.LOG::warn);

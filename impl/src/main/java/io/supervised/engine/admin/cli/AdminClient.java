@@ -14,7 +14,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -82,15 +81,6 @@ final class AdminClient {
 
   String get(Target target) {
     return exchange(target, connection -> text(body(connection)));
-  }
-
-  /** Returns empty if the node lacks the route, as one of the previous release may. */
-  Optional<String> find(Target target) {
-    return exchange(
-        target,
-        connection -> connection.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND
-            ? Optional.empty()
-            : Optional.of(text(body(connection))));
   }
 
   /** Returns true for a success, and false for status 503. */

@@ -145,8 +145,8 @@ final class BackupCommands {
 
     /** A scheduled job may run between the start of a new cluster and its restore. */
     private void refuseIfAwaitingRestore() throws IOException {
-      Optional<String> answer = client().withJson().find(Target.of("api", "backup", "unused"));
-      if (answer.isEmpty() || !Boolean.parseBoolean(new JsonAnswer(answer.get()).text("/unused"))) {
+      String answer = client().withJson().get(Target.of("api", "backup", "unused"));
+      if (!Boolean.parseBoolean(new JsonAnswer(answer).text("/unused"))) {
         return;
       }
       AtomicLong children = new AtomicLong();
@@ -170,7 +170,7 @@ final class BackupCommands {
             .takeWhile(Optional::isPresent)
             .forEach(note -> root().err.println(note.orElseThrow()));
       } catch (CommandFailure | IOException unanswered) {
-        // A node of the previous release lacks the route, and the backup is complete anyway.
+        // The backup is complete without its notes.
       }
     }
 
@@ -270,9 +270,6 @@ final class BackupCommands {
 
     private int restore(Path backup) throws IOException {
       List<BackupSummary.Gap> gaps = verify(backup).gaps();
-      if (!gaps.isEmpty()) {
-        requireRecovery(gaps);
-      }
       String answer;
       try (InputStream content = open(backup)) {
         answer = upload(content);
@@ -283,15 +280,6 @@ final class BackupCommands {
               && gaps.stream().noneMatch(gap -> gap.kind().isLoss())
           ? ExitCodes.OK
           : ExitCodes.FAILED;
-    }
-
-    /** A node of the previous release, which lacks the route for notes, would load the records without their pages. */
-    private void requireRecovery(List<BackupSummary.Gap> gaps) {
-      client().get(Target.of("api", "token")); // a wrong token is reported as such
-      if (client().find(Target.of("api", "backup", "notes")).isEmpty()) {
-        gaps.forEach(gap -> root().err.println(gap.message()));
-        throw new CommandFailure(ExitCodes.FAILED, BackupLog.LOG.nodeCannotRecover());
-      }
     }
 
     private String upload(InputStream content) {

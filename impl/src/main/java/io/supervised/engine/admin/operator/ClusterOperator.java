@@ -38,7 +38,7 @@ public record ClusterOperator(
 
   /** The release of the application on each member, by name, oldest member first. */
   public Map<String, String> releases() {
-    return byName(Releases.among(nodes.state().get().members())::of);
+    return byName(Releases::of);
   }
 
   private Map<String, String> byName(Function<Member, String> fact) {

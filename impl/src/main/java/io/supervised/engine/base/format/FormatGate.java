@@ -10,7 +10,7 @@ package io.supervised.engine.base.format;
 @FunctionalInterface
 public interface FormatGate {
   /** The lowest level with which this release forms a cluster: that of the previous release. */
-  int BASELINE = 5;
+  int BASELINE = 6;
 
   /** The level of this release. A format names its own level, never this constant. */
   int CURRENT = 6;

@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * parameters, guarantees and the fields of the result. Its text is wire format; see formats.md.
  */
 public final class MethodContract {
-  /** The format level from which a call to another release has a contract. */
-  public static final int LEVEL = 6;
-
   private static final String RESULT = "result";
   private static final String UNIT = "UnitOfWork";
 

@@ -28,9 +28,7 @@ public sealed interface CallFrame {
       Bytes arguments,
       List<String> context,
       boolean blocking)
-      implements CallFrame {
-    public static final int BLOCKING_LEVEL = 6;
-  }
+      implements CallFrame {}
 
   /** A request of a kind that this version does not know. */
   record UnknownRequest(CallId id, int kind) implements CallFrame {}
@@ -87,9 +85,7 @@ public sealed interface CallFrame {
    *
    * @param ordered whether the sender has asynchronous calls in flight, which the call of the probe must not overtake
    */
-  record UnitProbe(Probe probe, UnitId unit, boolean ordered) implements Detection {
-    public static final int FORMAT_LEVEL = 6;
-  }
+  record UnitProbe(Probe probe, UnitId unit, boolean ordered) implements Detection {}
 
   /** Answers a {@link UnitProbe}: the unit must end the wait with that number, and be repeated. */
   record GiveWay(long number, List<String> path) implements Detection {}

@@ -35,8 +35,6 @@ public record CallHeaders(
   private static final String UNIT = "\0unit";
   private static final String EXISTING = "\0existing";
   private static final String CONTRACT = "\0contract";
-
-  /** A node of format level 5 ignores it, like an unknown header of a trace. */
   private static final String FIRST_SENT = "\0first";
 
   public CallHeaders(
@@ -70,7 +68,6 @@ public record CallHeaders(
     return new CallHeaders(identity, joined, propagated, false);
   }
 
-  /** The order is wire format, because nodes of format level 5 find each header by its position. */
   public List<String> encode() {
     if (identity == null && joined == null && mayCreate && firstSent == 0) {
       return propagated;
@@ -78,7 +75,6 @@ public record CallHeaders(
     List<String> pairs = new ArrayList<>();
     if (identity instanceof CallIdentity.Keyed key) {
       Collections.addAll(pairs, KEY, key.digest().toString());
-      // Never in a unit. Level 5 takes it for a trace header, and ignores it.
       if (key.repeatedWithin() > 0) {
         Collections.addAll(pairs, REPEATED, Long.toString(key.repeatedWithin()));
       }

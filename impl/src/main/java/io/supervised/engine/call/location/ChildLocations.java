@@ -18,9 +18,6 @@ public interface ChildLocations {
   /** All members, including this node. */
   Collection<NodeId> members();
 
-  /** Whether all members understand the frames of a format level. */
-  boolean allows(int level);
-
   /** The node that should currently run the child, according to this node; null if none is known. */
   @Nullable
   NodeId hostOf(String child);

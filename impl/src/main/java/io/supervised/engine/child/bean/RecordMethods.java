@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RecordMethods {
 
-  /** The format level from which all nodes accept these calls. */
-  int LEVEL = 6;
-
   /**
    * Returns the state without its ledger, after four bytes with its version; null if the entity does not exist. The
    * state is empty unless it is wanted.

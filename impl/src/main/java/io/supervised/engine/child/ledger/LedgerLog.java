@@ -413,6 +413,6 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 7821,
       value =
-          "The @Durable event %s was not fired by a child, so there is no state to commit it with. Fire it in a supervised bean or, from format level 6, in a unit of work")
+          "The @Durable event %s was not fired by a child, so there is no state to commit it with. Fire it in a supervised bean or in a unit of work")
   IllegalStateException eventOutsideChild(String type);
 }

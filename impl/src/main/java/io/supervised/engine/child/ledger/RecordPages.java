@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  */
 public final class RecordPages {
 
-  /** The format level from which every member copies and completes the pages of an intent. */
-  public static final int LEVEL = 6;
-
   /** Reads the pages of a record that has left its segment. */
   public static final Function<String, byte[]> NO_PAGES = name -> new byte[0];
 

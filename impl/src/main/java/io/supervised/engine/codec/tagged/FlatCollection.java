@@ -9,7 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param values its elements, or keys and values in turn
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record FlatCollection(int type, @Nullable Object[] values) {
-  /** The format level from which all members read it. */
-  public static final int LEVEL = 6;
-}
+public record FlatCollection(int type, @Nullable Object[] values) {}

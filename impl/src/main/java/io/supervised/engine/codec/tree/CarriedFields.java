@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * application passes that object on while another release is a member. Thread-safe.
  */
 public final class CarriedFields {
-  /** The format level from which all members know the {@link #MARK}. */
-  public static final int LEVEL = 6;
-
   /** The {@link Name#initial} of a field that its writer lacks too, so that no reader needs to have it. */
   public static final String MARK = "carried";
 

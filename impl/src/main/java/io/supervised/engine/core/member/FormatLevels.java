@@ -1,6 +1,5 @@
 package io.supervised.engine.core.member;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,10 +33,6 @@ public final class FormatLevels {
   /** The lowest level among the members. */
   public static int of(EpochRecord epoch) {
     return epoch.members().stream().mapToInt(FormatLevels::of).min().orElse(1);
-  }
-
-  public static boolean allHave(List<Member> members, int level) {
-    return members.stream().allMatch(member -> of(member) >= level);
   }
 
   /** Why the cluster refuses a candidate that could not read what the members may have written. */

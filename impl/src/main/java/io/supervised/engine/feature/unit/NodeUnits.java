@@ -2,7 +2,6 @@ package io.supervised.engine.feature.unit;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Futures;
@@ -62,7 +61,6 @@ public final class NodeUnits {
   private final Contention contention = new Contention();
   private final Transport transport;
   private final ClaimCluster claims;
-  private final FormatGate formats;
   private final Hazards hazards;
 
   /** Whether an entity can run on both sides of a network partition. */
@@ -74,19 +72,13 @@ public final class NodeUnits {
       ChildThreads threads,
       Transport transport,
       ClaimCluster claims,
-      FormatGate formats,
       Hazards hazards,
       boolean severalOwners) {
     this.threads = threads;
     this.transport = transport;
     this.claims = claims;
-    this.formats = formats;
     this.hazards = hazards;
     this.severalOwners = severalOwners;
-  }
-
-  FormatGate formats() {
-    return formats;
   }
 
   Contention contention() {

@@ -180,7 +180,7 @@ final class Participant {
     return next.invoke(call);
   }
 
-  /** Completes the footprint of a joined call, which a node below format level 6 could not read. */
+  /** Completes the footprint of a joined call. */
   private List<Footprint.Note> notes(Delivery call, JoinedCommit part, boolean changed) {
     Footprint footprint = part.scope.footprint();
     if (changed) {
@@ -190,7 +190,7 @@ final class Participant {
       footprint.cover(key);
       footprint.keyed(name(), key, !part.ran);
     }
-    return node.formats().allows(RecordMethods.LEVEL) ? footprint.notes() : List.of();
+    return footprint.notes();
   }
 
   private UnitLock acquire(Delivery call, JoinedCall joined) {

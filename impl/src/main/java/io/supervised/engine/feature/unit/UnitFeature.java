@@ -15,7 +15,6 @@ public final class UnitFeature {
         node.threads,
         new UnitTransport(sender),
         ClusterClaims.install(node, claim -> node.service(NodeUnits.class).hasEnded(claim)),
-        node.formats,
         node.hazards,
         node.configuration.ownership().available());
     UnitRoles roles = new UnitRoles(units);

@@ -74,9 +74,7 @@ public record UnitLookup(
 
   private @Nullable String objection() {
     List<String> held = unit.entities();
-    if (!node.formats().allows(RecordMethods.LEVEL)) {
-      return "the format level of the cluster is below " + RecordMethods.LEVEL;
-    } else if (held.size() >= UnitOfWork.MAX_ENTITIES && !held.contains(entity)) {
+    if (held.size() >= UnitOfWork.MAX_ENTITIES && !held.contains(entity)) {
       return "the unit already holds " + UnitOfWork.MAX_ENTITIES + " entities";
     }
     return bean.map(known -> UnitRules.objection(known, new CallModes(known.type())))

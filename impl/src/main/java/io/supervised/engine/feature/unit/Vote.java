@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed whether the voter, or an entity that it has called, may have changed
  * @param called the entities that the voter has called, directly or not
  * @param values what has become of the unique values of all these entities
- * @param notes empty below format level 6
+ * @param notes the footprint of the call
  */
 record Vote(
     String voter,
@@ -27,7 +27,7 @@ record Vote(
 
   /**
    * The wire format: an {@code ArrayList} of the result and of texts. A voter that has changed nothing lists its own
-   * name, which has no effect on a caller of 0.1.0-M6.
+   * name.
    */
   Object encode() {
     List<@Nullable Object> parts = new ArrayList<>();

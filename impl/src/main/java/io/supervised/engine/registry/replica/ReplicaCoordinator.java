@@ -6,7 +6,6 @@ import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Epoch;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.replica.InSyncTable.Status;
 import io.supervised.engine.core.replica.ReplicaRound;
@@ -22,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link ReplicaRound} for each view and epoch while this node is the leader, and when an operator accepts a loss. Thread-safe. */
 final class ReplicaCoordinator {
-
-  /** A round may omit unreachable owners from this format level. An older node would trust a view that recurs. */
-  private static final int EARLY_ROUND_LEVEL = 6;
 
   private static final long IDLE_MILLIS = 100;
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -94,13 +90,10 @@ final class ReplicaCoordinator {
     Epoch current = requireNonNull(state.epoch()).epoch();
     if (round == null || !round.view().equals(view) || !current.equals(epoch)) {
       StoreReload store = new StoreReload(context, new SegmentRepair(context, local));
-      boolean early = FormatLevels.allHave(state.members(), EARLY_ROUND_LEVEL);
       round = new ReplicaRound(
           new RemoteReplicas(context, channel, store, node -> view.hasLastedUntil(local.view())),
           view,
-          local.cache().owners().stream()
-              .map(all -> early ? reachable(all, view) : all)
-              .toList());
+          local.cache().owners().stream().map(all -> reachable(all, view)).toList());
       epoch = current;
       outcome = Outcome.UNFINISHED;
     }

@@ -199,9 +199,8 @@ public record ChildOperations(
     }
     context.effectCheck().accept(() -> "the termination of child '" + child + "'");
     String description = "The termination of child '" + child + "'";
-    StopCommand command =
-        context.formats().allows(Registrar.DELETE_LEVEL) ? Registrar::delete : Registrar::terminate;
-    Kind outcome = ask(description, child, command, Registrar::terminateAgain).kind();
+    Kind outcome =
+        ask(description, child, Registrar::delete, Registrar::terminateAgain).kind();
     if (outcome == Kind.CONFLICT) {
       throw OperationLog.LOG.terminationForgotten(child);
     }

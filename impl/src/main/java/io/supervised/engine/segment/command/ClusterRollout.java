@@ -53,7 +53,6 @@ public final class ClusterRollout implements Rollout {
   /** What this node has learned since the members last changed. */
   private static final class Membership {
     final List<Member> members;
-    final Releases naming;
     final List<String> newestFirst;
     final Map<UUID, String> releases;
     final Set<Offer> offers = ConcurrentHashMap.newKeySet();
@@ -62,10 +61,9 @@ public final class ClusterRollout implements Rollout {
 
     Membership(List<Member> members) {
       this.members = members;
-      this.naming = Releases.among(members);
-      this.newestFirst = naming.newestFirst(members);
+      this.newestFirst = Releases.newestFirst(members);
       this.releases = members.stream()
-          .collect(Collectors.toMap(member -> member.id().incarnation(), naming::of));
+          .collect(Collectors.toMap(member -> member.id().incarnation(), Releases::of));
     }
   }
 
@@ -150,8 +148,7 @@ public final class ClusterRollout implements Rollout {
     private final String bean;
     private final State now = state.get();
     private final Membership known = membership(now);
-    private final Releases releases = known.naming;
-    private final String own = releases.of(now.self());
+    private final String own = Releases.of(now.self());
 
     /** The members that take children, as the leader sees them when it ranks their releases. */
     private final List<Member> taking = now.members().stream()
@@ -160,7 +157,7 @@ public final class ClusterRollout implements Rollout {
             && !now.isDraining(member.id()))
         .toList();
 
-    private final List<String> ranks = releases.newestFirst(taking);
+    private final List<String> ranks = Releases.newestFirst(taking);
 
     Choice(String child, String bean) {
       this.child = child;
@@ -170,8 +167,8 @@ public final class ClusterRollout implements Rollout {
     /** Those that have the bean in another release, newest release first. */
     private Stream<Member> others(List<Member> members) {
       return members.stream()
-          .filter(member -> !releases.of(member).equals(own) && !BeanLabels.lacks(member, bean))
-          .sorted(Comparator.comparing(member -> known.newestFirst.indexOf(releases.of(member))));
+          .filter(member -> !Releases.of(member).equals(own) && !BeanLabels.lacks(member, bean))
+          .sorted(Comparator.comparing(member -> known.newestFirst.indexOf(Releases.of(member))));
     }
 
     private boolean isNewer(String release) {
@@ -207,7 +204,7 @@ public final class ClusterRollout implements Rollout {
       // Only a child that another release has sent here can be going round in circles.
       boolean sentHere = leadsTo(constraint, now.self());
       Optional<Member> target = readers.stream()
-          .filter(member -> known.offers.add(new Offer(child, releases.of(member))) || !sentHere)
+          .filter(member -> known.offers.add(new Offer(child, Releases.of(member))) || !sentHere)
           .findFirst();
       target.ifPresent(member -> move(member, constraint));
       return target.isPresent();
@@ -215,7 +212,7 @@ public final class ClusterRollout implements Rollout {
 
     void passCall(NodeId caller, Gap gap, String what) {
       Member from = now.member(caller).orElse(null);
-      String release = from == null ? Releases.UNKNOWN : releases.of(from);
+      String release = from == null ? Releases.UNKNOWN : Releases.of(from);
       boolean foreign = from != null && !release.equals(own);
       if (gap == Gap.RETAINED_VALUES && !(from != null && foreign && hasOtherClasses(from))) {
         return;
@@ -229,9 +226,9 @@ public final class ClusterRollout implements Rollout {
         // A caller that runs no children may have other beans than the nodes that serve it.
         moveToAny(
             others(taking)
-                .filter(member -> releases.of(member).equals(release)
-                    || (isNewer(release) && isNewer(releases.of(member))))
-                .sorted(Comparator.comparing(member -> !releases.of(member).equals(release))),
+                .filter(member -> Releases.of(member).equals(release)
+                    || (isNewer(release) && isNewer(Releases.of(member))))
+                .sorted(Comparator.comparing(member -> !Releases.of(member).equals(release))),
             what);
       }
       // Equal fingerprints leave out the classes that only a pattern allows.
@@ -254,7 +251,7 @@ public final class ClusterRollout implements Rollout {
     void passDelivery(Gap gap, String what) {
       moveToAny(others(taking), what);
       Optional<String> awaited = others(known.members)
-          .map(releases::of)
+          .map(Releases::of)
           .filter(release -> gap == Gap.UNREADABLE || isNewer(release))
           .findFirst();
       if (awaited.isPresent()) {
@@ -270,7 +267,7 @@ public final class ClusterRollout implements Rollout {
       if (targets.isEmpty() || known.boundChildren.contains(child)) {
         return;
       }
-      String first = releases.of(targets.get(0));
+      String first = Releases.of(targets.get(0));
       if (moving.contains(child)) {
         throw refusal(first, what, true);
       }
@@ -280,14 +277,14 @@ public final class ClusterRollout implements Rollout {
         throw refusal(first, what, true);
       }
       Optional<Member> target = targets.stream()
-          .filter(to -> constraint != null && mayVisit(releases.of(to), visited(constraint)))
+          .filter(to -> constraint != null && mayVisit(Releases.of(to), visited(constraint)))
           .findFirst();
       if (constraint == null
           || (target.isPresent() && lookUp(() -> moves.hasNeighbours(child), first, what))) {
         known.boundChildren.add(child);
       } else if (target.isPresent()) {
         move(target.get(), constraint);
-        throw refusal(releases.of(target.get()), what, true);
+        throw refusal(Releases.of(target.get()), what, true);
       }
     }
 
@@ -334,14 +331,14 @@ public final class ClusterRollout implements Rollout {
     /** Whether a stored constraint prefers the release of a member. */
     private boolean leadsTo(String constraint, Member member) {
       return ReleaseVisit.parse(constraint)
-          .map(visit -> visit.rank() == ranks.indexOf(releases.of(member)))
+          .map(visit -> visit.rank() == ranks.indexOf(Releases.of(member)))
           .orElseGet(() -> StateLabel.of(member, bean)
               .filter(label -> ConstraintText.of(label.constraint()).equals(constraint))
               .isPresent());
     }
 
     private void move(Member target, String constraint) {
-      String release = releases.of(target);
+      String release = Releases.of(target);
       Set<String> visited = visited(constraint);
       visited.add(release);
       ReleaseVisit visit =

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.command;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.directory.Directory;
@@ -27,7 +26,6 @@ import java.util.function.Supplier;
  * @param effectCheck throws if the running task may not cause the described effect
  */
 public record OperationContext(
-    FormatGate formats,
     ChildNames names,
     ChildSpecConverter specifications,
     Directory directory,

@@ -101,8 +101,7 @@ public final class RolloutEnd {
   }
 
   private boolean hasOneRelease() {
-    return Releases.among(members)
-            .newestFirst(members.stream().filter(placement::isEligible).toList())
+    return Releases.newestFirst(members.stream().filter(placement::isEligible).toList())
             .size()
         == 1;
   }

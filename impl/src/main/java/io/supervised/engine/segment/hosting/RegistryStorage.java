@@ -8,9 +8,7 @@ import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.child.ChildProblems;
 import io.supervised.engine.child.Thrown;
-import io.supervised.engine.child.ledger.RecordPages;
 import io.supervised.engine.codec.snapshot.Snapshot;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.replica.WriteRule;
@@ -505,11 +503,6 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
         .flatMap(spec -> states.row(child, spec))
         .map(row -> states.replicate(row, holder.nextVersion(), () -> isMoving(child, to)))
         .orElse(CompletableFuture.completedStage(true))
-        .thenCompose(replicated ->
-            replicated && !FormatLevels.allHave(shared.state.get().members(), RecordPages.LEVEL)
-                ? states.inlineForEarlierRelease(
-                    child, holder.nextVersion(), () -> holder.mayDecide() && isMoving(child, to))
-                : CompletableFuture.completedStage(replicated))
         .thenAccept(replicated -> {
           if (replicated) {
             send(Handover.of(child, number, next), to, arrived);

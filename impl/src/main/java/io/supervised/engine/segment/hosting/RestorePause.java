@@ -2,7 +2,6 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
@@ -30,8 +29,6 @@ public final class RestorePause {
   /** The period of {@link #poll}. */
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  private static final int LEVEL = 6;
-
   private final ChildRegistry registry;
   private final Supplier<State> state;
   private final SegmentThreads threads;
@@ -55,11 +52,6 @@ public final class RestorePause {
     this.state = state;
     this.threads = threads;
     this.segments = segments;
-  }
-
-  /** Whether the format level shows that all members can pause. */
-  public static boolean isCertain(State state) {
-    return FormatLevels.allHave(state.members(), LEVEL);
   }
 
   /** Selects the children that keep running. To be called before the join. */
@@ -90,10 +82,9 @@ public final class RestorePause {
     return Optional.ofNullable(newest).flatMap(RestoreMarker::of);
   }
 
-  /** Whether no other restore has begun since this one, as far as the members can tell. */
+  /** Whether no other restore has begun since this one. */
   boolean isLatest(UUID restore) {
-    return marker().filter(marker -> marker.id().equals(restore)).isPresent()
-        || (!paused && !isCertain(state.get()));
+    return marker().filter(marker -> marker.id().equals(restore)).isPresent();
   }
 
   /** Reads the marker in the background, in case the node of a restore fails before it has notified this one. */

@@ -247,29 +247,6 @@ final class SegmentStates {
             : CompletableFuture.completedStage(false));
   }
 
-  /**
-   * Rewrites the record of a departing participant with the content of its pages, while its destination may be a node
-   * that copies them for the outer ledger alone. Completes with whether the child may leave.
-   */
-  CompletionStage<Boolean> inlineForEarlierRelease(
-      String child, Version version, BooleanSupplier stillNeeded) {
-    return shared
-        .threads
-        .offload(() -> read(child)
-            .flatMap(ChildEntry::savedState)
-            .filter(kept -> PendingWork.of(kept.state()).inUnit())
-            .map(pages(child)::inline))
-        .thenCompose(whole -> whole.isPresent() && stillNeeded.getAsBoolean()
-            ? pendingWrites
-                .write(child, new ChildEntry(whole.get(), version, version, null))
-                .thenApply(WriteOutcome::isSafe)
-            : CompletableFuture.completedStage(stillNeeded.getAsBoolean()))
-        .exceptionally(failed -> {
-          SegmentLog.LOG.debugf(failed, "the move of '%s' waits for its pages", child);
-          return false;
-        });
-  }
-
   /** Records that the child currently has no activation here. */
   void onChildStopped(String child) {
     assert shared.threads.isCurrent();

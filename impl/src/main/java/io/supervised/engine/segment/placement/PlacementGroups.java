@@ -85,8 +85,7 @@ public record PlacementGroups(
         && ReleaseVisit.rankIn(constraint).stream()
             .flatMap(rank ->
                 ReleaseVisit.membersOf(rank, members.stream().filter(eligible).toList()).stream())
-            .anyMatch(member ->
-                Releases.among(members).newestFirst(List.of(member, holder)).size() > 1);
+            .anyMatch(member -> Releases.newestFirst(List.of(member, holder)).size() > 1);
   }
 
   /**

@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 public record ReleaseVisit(int rank, Set<String> visited, String former) {
 
   private static final String RANK = "supervised.rank:";
+  private static final String VISITED = "supervised.release:";
 
   /** The visit that a stored constraint describes, if any. */
   public static Optional<ReleaseVisit> parse(String text) {
     return ConstraintText.read(text)
         .flatMap(own -> rankIn(own)
-            .map(rank ->
-                new ReleaseVisit(rank, values(own, Releases.PREFIX), ConstraintText.rest(text))));
+            .map(rank -> new ReleaseVisit(rank, values(own, VISITED), ConstraintText.rest(text))));
   }
 
   static Optional<Integer> rankIn(Constraint constraint) {
@@ -49,10 +49,9 @@ public record ReleaseVisit(int rank, Set<String> visited, String former) {
 
   /** The members of the release with a rank; none if there are fewer releases. */
   static List<Member> membersOf(int rank, List<Member> members) {
-    Releases releases = Releases.among(members);
-    List<String> ranks = releases.newestFirst(members);
+    List<String> ranks = Releases.newestFirst(members);
     return members.stream()
-        .filter(member -> ranks.indexOf(releases.of(member)) == rank)
+        .filter(member -> ranks.indexOf(Releases.of(member)) == rank)
         .toList();
   }
 
@@ -85,7 +84,7 @@ public record ReleaseVisit(int rank, Set<String> visited, String former) {
 
   public String text() {
     Set<String> labels = new HashSet<>(Set.of(RANK + rank));
-    visited.forEach(release -> labels.add(Releases.PREFIX + release));
+    visited.forEach(release -> labels.add(VISITED + release));
     return ConstraintText.join(new WithLabels(labels), former);
   }
 }

@@ -30,30 +30,17 @@ public final class Releases {
   /** Stands for the release of a node that announces none, or that is no longer a member. */
   public static final String UNKNOWN = "unknown";
 
-  static final String PREFIX = "supervised.release:";
+  static final String PREFIX = "supervised.contracts:";
 
-  /** This fingerprint also covers the contracts of methods. Nodes of 0.1.0-M6 announce only the other one. */
-  private static final String WITH_CONTRACTS = "supervised.contracts:";
-
-  private final String prefix;
-
-  private Releases(String prefix) {
-    this.prefix = prefix;
-  }
-
-  /** Uses the fingerprint that all members announce, so that an unchanged application is always one release. */
-  public static Releases among(List<Member> members) {
-    Releases exact = new Releases(WITH_CONTRACTS);
-    return members.stream().map(exact::of).anyMatch(UNKNOWN::equals) ? new Releases(PREFIX) : exact;
-  }
+  private Releases() {}
 
   /**
-   * The labels of a node. They cover the declarations that decide what the node understands, and no code.
+   * The label of a node. It covers the declarations that decide what the node understands, and no code.
    *
    * @param events the types of its durable events
    * @param observers the tags of their observers
    */
-  public static List<String> labels(
+  public static String label(
       List<SupervisedBean> beans, Collection<Type> events, Collection<Set<String>> observers) {
     Set<String> facts = new TreeSet<>();
     beans.forEach(bean -> SignatureClosure.ignoringMissingClasses(() -> describe(bean, facts)));
@@ -65,11 +52,10 @@ public final class Releases {
         .flatMap(Set::stream)
         .filter(type -> !JdkTypes.isJdkClass(type))
         .forEach(type -> SignatureClosure.ignoringMissingClasses(() -> describe(type, facts)));
-    String plain = fingerprint(facts);
     beans.forEach(bean -> SignatureClosure.ignoringMissingClasses(() -> MethodTable.of(bean.type())
         .all()
         .forEach((key, method) -> facts.add(key + MethodContract.summary(bean.type(), method)))));
-    return List.of(PREFIX + plain, WITH_CONTRACTS + fingerprint(facts));
+    return PREFIX + fingerprint(facts);
   }
 
   private static String fingerprint(Set<String> facts) {
@@ -97,18 +83,18 @@ public final class Releases {
             field.toGenericString() + BeanSchema.name(field.getName(), field).former()));
   }
 
-  public String of(Member member) {
+  public static String of(Member member) {
     return member.labels().stream()
-        .filter(label -> label.startsWith(prefix))
-        .map(label -> label.substring(prefix.length()))
+        .filter(label -> label.startsWith(PREFIX))
+        .map(label -> label.substring(PREFIX.length()))
         .findFirst()
         .orElse(UNKNOWN);
   }
 
   /** The releases of members that are listed oldest first. A release is as old as its oldest member. */
-  public List<String> newestFirst(List<Member> members) {
+  public static List<String> newestFirst(List<Member> members) {
     List<String> releases =
-        new ArrayList<>(members.stream().map(this::of).distinct().toList());
+        new ArrayList<>(members.stream().map(Releases::of).distinct().toList());
     Collections.reverse(releases);
     return releases;
   }

@@ -47,9 +47,7 @@ record SegmentRestore(SegmentSupervisor segment) {
   }
 
   CompletionStage<Reply> mark(RestoreMarker marker) {
-    return marker.complete()
-        ? unlessSuperseded(marker.id(), () -> write(marker.asState()))
-        : write(marker.asState());
+    return unlessSuperseded(marker.id(), () -> write(marker.asState()));
   }
 
   /** Two restores can run at once through different nodes. The earlier must not undo the later, or end its pause. */

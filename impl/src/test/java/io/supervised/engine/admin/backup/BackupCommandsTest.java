@@ -44,6 +44,7 @@ class BackupCommandsTest {
   void start() throws IOException {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     serve("/api/token", "{}".getBytes(UTF_8));
+    serve("/api/backup/unused", "{\"unused\":false}".getBytes(UTF_8));
     node.start();
     earlier = backup();
     file = Files.write(directory.resolve("shop.backup"), earlier);
@@ -82,7 +83,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void a_node_of_the_previous_release_needs_no_notes() throws IOException {
+  void a_backup_succeeds_if_its_notes_are_unavailable() throws IOException {
     byte[] later = backup();
     serve("/api/backup", later);
 
@@ -109,15 +110,13 @@ class BackupCommandsTest {
   }
 
   @Test
-  void a_backup_that_lacks_pages_replaces_no_file_and_is_not_sent_to_the_previous_release()
-      throws IOException {
+  void a_backup_that_lacks_pages_replaces_no_file() throws IOException {
     Path incomplete = Path.of("src/test/resources/backup/missing-pages.backup");
     serve("/api/backup", Files.readAllBytes(incomplete));
 
     assertThat(run(ExitCodes.FAILED, "backup", file, "--overwrite"))
         .contains("SUPV04311", "account/keys");
     assertThat(file).hasBinaryContent(earlier);
-    assertThat(run(ExitCodes.FAILED, "restore", incomplete)).contains("SUPV01499", "account/keys");
   }
 
   @Test

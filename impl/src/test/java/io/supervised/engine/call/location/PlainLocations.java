@@ -11,11 +11,6 @@ import java.util.function.Predicate;
 public interface PlainLocations extends ChildLocations {
 
   @Override
-  default boolean allows(int level) {
-    return true;
-  }
-
-  @Override
   default boolean confirmAbsence(String child) {
     return true;
   }

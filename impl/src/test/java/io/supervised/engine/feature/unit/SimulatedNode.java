@@ -1,7 +1,6 @@
 package io.supervised.engine.feature.unit;
 
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.activation.ActivationListener;
@@ -49,8 +48,7 @@ final class SimulatedNode implements NodeUnits.Transport {
     this.host = new ChildHost(
         MAILBOX, threads, () -> true, listener, world.time.withZone(ZoneOffset.UTC), Journal.CODEC);
     this.claims = new SimulatedClaims(world, this);
-    this.units =
-        new NodeUnits(threads, this, claims, () -> FormatGate.CURRENT, new Hazards(true), false);
+    this.units = new NodeUnits(threads, this, claims, new Hazards(true), false);
     new UnitRoles(units).attachTo(host);
   }
 

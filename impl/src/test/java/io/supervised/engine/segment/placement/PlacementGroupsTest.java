@@ -58,10 +58,11 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void contracts_distinguish_releases_once_all_members_announce_them() {
-    Member previous = member("a", 1, "supervised.release:1");
-    Member upgraded = member("b", 2, "supervised.release:1", "supervised.contracts:2");
-    Member changed = member("c", 3, "supervised.release:1", "supervised.contracts:3");
+  void only_the_fingerprint_with_contracts_distinguishes_releases() {
+    Member previous = member("a", 1, "supervised.release:1", "supervised.contracts:2");
+    Member upgraded = member("b", 2, "supervised.contracts:2");
+    Member changed = member("c", 3, "supervised.contracts:3");
+
     assertThat(ReleaseVisit.membersOf(0, List.of(previous, upgraded)))
         .containsExactly(previous, upgraded);
     assertThat(ReleaseVisit.membersOf(0, List.of(upgraded, changed))).containsExactly(changed);
