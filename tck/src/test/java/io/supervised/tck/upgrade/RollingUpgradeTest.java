@@ -184,7 +184,7 @@ class RollingUpgradeTest {
           .contains("\"consistency\":\"cluster\"");
       assertThat(command(asked, "nodes"))
           .as("an unchanged application is one release")
-          .containsPattern("(\"release\":\"\\p{XDigit}{8}\").*\\1");
+          .containsPattern("\"release\":\"\\p{XDigit}{8}\",\"nodes\":2");
     }
     assertThat(command(port + 1, "nodes"))
         .containsPattern(
