@@ -31,6 +31,10 @@ final class Failure extends Exception {
     return exitCode;
   }
 
+  Failure followedBy(String explanation) {
+    return new Failure(exitCode, text() + "\n" + explanation);
+  }
+
   static Failure noSuchFolder(Path folder) {
     return badInput(
         "SUPV00900: folder '%s' does not exist; nothing was started. Specify an existing one: -Dfolder=..."

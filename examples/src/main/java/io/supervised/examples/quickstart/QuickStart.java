@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Demonstrates that state survives failover and rebalancing. Starts three local node processes that
@@ -67,12 +68,24 @@ public final class QuickStart {
     Work.write(texts.files(), list);
     Ledger ledger = new Ledger();
     Path details = settings.logs().details();
-    try (PrintStream log = new PrintStream(details.toFile(), StandardCharsets.UTF_8);
-        Nodes nodes = new Nodes(new NodeCommand(settings, list), ledger)) {
-      Thread end = new Thread(() -> endWith(screen, nodes), "end");
-      Runtime.getRuntime().addShutdownHook(end);
-      new QuickStart(screen, new Screen(log, false), texts, nodes, ledger).demonstrate(details);
-      Runtime.getRuntime().removeShutdownHook(end);
+    Optional<String> busy = MachineLoad.measure().warning();
+    busy.ifPresent(screen::heading);
+    try (PrintStream file = new PrintStream(details.toFile(), StandardCharsets.UTF_8)) {
+      Screen log = new Screen(file, false);
+      try (Nodes nodes = new Nodes(new NodeCommand(settings, list), ledger)) {
+        Thread end = new Thread(() -> endWith(screen, nodes), "end");
+        Runtime.getRuntime().addShutdownHook(end);
+        new QuickStart(screen, log, texts, nodes, ledger).demonstrate(details);
+        Runtime.getRuntime().removeShutdownHook(end);
+      } catch (Failure failure) {
+        Failure explained = MachineLoad.measure()
+            .warning()
+            .or(() -> busy)
+            .map(failure::followedBy)
+            .orElse(failure);
+        log.failure(explained.text());
+        throw explained;
+      }
     }
   }
 
