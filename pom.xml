@@ -71,13 +71,14 @@
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <mysql.version>9.4.0</mysql.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- what a plain build leaves out, by tag; the profile all runs it -->
-    <excludedGroups>slow,nodes,processes,proof,interleavings,soak</excludedGroups>
+    <excludedGroups>slow,nodes,processes,proof,interleavings,combination,soak,cost</excludedGroups>
     <!-- The phases of executions that a plain build omits, because each would start a JVM for no test -->
     <slow-tests.phase>none</slow-tests.phase>
     <server-tests.phase>none</server-tests.phase>
@@ -94,13 +95,19 @@
     <error-prone.paths>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.paths>
     <!-- omits the two lines for each test class; the profile all prints them -->
     <test.quiet>true</test.quiet>
+    <!-- multiplies the time limits and leases of all tests, see TimeFactor -->
+    <test.time-factor>1</test.time-factor>
+    <!-- ten minutes times that factor for each test method; HangReport then prints the threads -->
+    <test.timeout>${test.time-factor}0m</test.timeout>
+    <!-- JVMs for a module whose tests use the test kit. The warm-up of a further one pays only for the slow tests. -->
+    <test.forks>1</test.forks>
     <test.heap>256m</test.heap>
     <!-- set by the profile coverage -->
     <test.agent />
     <!-- for short runs: compiling well takes longer than it saves; the JVM would leave such code 48 MB, which can be too little -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=128m</test.jvm>
-    <!-- further options for the JVMs that run the tests -->
-    <test.options />
+    <!-- With two cores, the common fork-join pool would have one worker, and CompletableFuture would not use it before JDK 25. -->
+    <test.options>-Djava.util.concurrent.ForkJoinPool.common.parallelism=7</test.options>
   </properties>
 
   <dependencyManagement>
@@ -379,6 +386,17 @@
                 <requireMavenVersion>
                   <version>[3.8.6,)</version>
                 </requireMavenVersion>
+                <requireProperty>
+                  <property>test.time-factor</property>
+                  <regex>[1-9]|10</regex>
+                  <regexMessage>test.time-factor is '${test.time-factor}'. Set it to a whole number from 1 to 10.</regexMessage>
+                </requireProperty>
+                <!-- JUnit would ignore another form, and run without any timeout -->
+                <requireProperty>
+                  <property>test.timeout</property>
+                  <regex>[1-9][0-9]*[smhd]</regex>
+                  <regexMessage>test.timeout is '${test.timeout}'. Set it to a duration such as 30s, 20m or 2h.</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>
@@ -451,6 +469,7 @@
           <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} ${test.options} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
           <systemPropertyVariables>
             <launcher.archives>${project.build.directory}/class-archives</launcher.archives>
+            <test.time-factor>${test.time-factor}</test.time-factor>
           </systemPropertyVariables>
           <!-- to target/surefire-reports; FailureLog prints the log of a failed test -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -460,7 +479,8 @@
           <properties>
             <configurationParameters>
               junit.jupiter.extensions.autodetection.enabled = true
-              junit.jupiter.extensions.autodetection.include = io.supervised.engine.testing.FailureLog
+              junit.jupiter.extensions.autodetection.include = io.supervised.engine.testing.*
+              junit.jupiter.execution.timeout.default = ${test.timeout}
             </configurationParameters>
           </properties>
         </configuration>
@@ -475,6 +495,7 @@
       <modules>
         <module>benchmarks</module>
         <module>examples/archetype</module>
+        <module>examples/order-service</module>
       </modules>
       <properties>
         <harness-tests.phase>test</harness-tests.phase>
@@ -584,7 +605,21 @@
         <api-comparison.phase>verify</api-comparison.phase>
         <simulation.percent>100</simulation.percent>
         <servers>weld-5,openwebbeans-4,wildfly</servers>
+        <test.forks>2</test.forks>
         <test.quiet>false</test.quiet>
+      </properties>
+    </profile>
+    <!-- a row of .ci/stages, which selects its tests through excludedGroups -->
+    <profile>
+      <id>stage</id>
+      <modules>
+        <module>benchmarks</module>
+        <module>examples/archetype</module>
+        <module>examples/order-service</module>
+      </modules>
+      <properties>
+        <slow-tests.phase>test</slow-tests.phase>
+        <harness-tests.phase>test</harness-tests.phase>
       </properties>
     </profile>
     <!-- mvn verify -P compatibility: compares the API with that of the previous release -->
@@ -616,7 +651,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.16</version>
+            <version>${jacoco.version}</version>
             <executions>
               <execution>
                 <id>agent</id>

@@ -449,6 +449,7 @@
       <properties>
         <simulation.percent>100</simulation.percent>
         <test.jvm>-XX:+UseSerialGC</test.jvm>
+        <test.timeout>7d</test.timeout>
         <schedules>10000000</schedules>
         <schedules.first>0</schedules.first>
       </properties>

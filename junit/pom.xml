@@ -12,6 +12,10 @@
   <name>Supervised: JUnit</name>
   <description>Clusters of several nodes in tests of an application, and faults for them</description>
 
+  <properties>
+    <forkCount>${test.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.supervised</groupId>
@@ -37,6 +41,11 @@
       <artifactId>supervised-impl</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -107,14 +116,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <properties>
-        <!-- the slow tests leave more than half of the CPU time idle -->
-        <forkCount>3</forkCount>
-      </properties>
-    </profile>
-  </profiles>
 </project>

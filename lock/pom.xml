@@ -13,8 +13,7 @@
   <description>Cluster-wide locks and rate limits by name</description>
 
   <properties>
-    <!-- the tests wait for nodes most of the time -->
-    <forkCount>2</forkCount>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>
@@ -37,6 +36,11 @@
       <artifactId>supervised-impl</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -40,6 +40,11 @@
       <artifactId>supervised-launcher</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
     </dependency>
@@ -252,7 +257,7 @@
             <configuration>
               <rules>
                 <evaluateBeanshell>
-                  <condition>if (!"${excludedGroups}".isEmpty()) print("[INFO] Left out: the API comparison, long simulations, proofs, most tests on nodes and processes, and servers. To run all: mvn verify -P all"); true</condition>
+                  <condition>if ("${slow-tests.phase}".equals("none")) print("[INFO] These were the quick tests. .ci/run and .ci/full run the slow ones too."); true</condition>
                 </evaluateBeanshell>
               </rules>
             </configuration>
@@ -283,6 +288,7 @@
             </goals>
             <configuration>
               <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
+              <excludedGroups>servers,${excludedGroups}</excludedGroups>
               <!-- one JVM, so that a test can run alone; two tests at a time in the classes that ask for it -->
               <forkCount>1</forkCount>
               <systemPropertyVariables>
@@ -302,9 +308,7 @@
             <phase>${server-tests.phase}</phase>
             <configuration>
               <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
-              <includes>
-                <include>**/server/*Test.class</include>
-              </includes>
+              <groups>servers</groups>
               <!-- so that the two longest classes, ServerTest and OrderServiceTest, run in different forks -->
               <runOrder>reversealphabetical</runOrder>
               <systemPropertyVariables>

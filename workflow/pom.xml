@@ -13,8 +13,7 @@
   <description>Durable workflows in straight-line Java</description>
 
   <properties>
-    <!-- the tests wait for nodes most of the time -->
-    <forkCount>2</forkCount>
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -200,7 +200,7 @@
     </profile>
     <!-- Error Prone for the build of Supervised; a copy can delete this profile -->
     <profile>
-      <id>all</id>
+      <id>checks</id>
       <build>
         <plugins>
           <plugin>
@@ -219,6 +219,34 @@
                   <version>2.42.0</version>
                 </path>
               </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <!-- resolves the goals of the formatter here too; the module examples formats these sources -->
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- the time limits of tests in the build of Supervised; a copy can delete this profile -->
+    <profile>
+      <id>stage</id>
+      <properties>
+        <test.time-factor>1</test.time-factor>
+        <test.timeout>${test.time-factor}0m</test.timeout>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <supervised.lease.duration>${test.time-factor}0s</supervised.lease.duration>
+                <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+                <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+              </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
  * The processor time of a call, both ends together, beside that of request and response over JGroups alone. Of several turns the cheapest
  * counts: what else the machine does can only add to it.
  */
-@Tag("nodes")
 @Tag("cost")
 class CallCostTest {
 

@@ -5,6 +5,7 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.Extension;
@@ -72,8 +73,9 @@ public final class Application implements AutoCloseable {
     all.put("supervised.transport.port", Integer.toString(port));
     all.put("supervised.transport.port-range", Integer.toString(TestPorts.NODES));
     // the machine may be busy with other things
-    all.put("supervised.call.deadline", "PT1M");
-    all.put("supervised.node.start-timeout", "PT2M");
+    all.put("supervised.call.deadline", TestTimeouts.SOON.toString());
+    all.put("supervised.node.start-timeout", TestTimeouts.START.toString());
+    all.put("supervised.lease.duration", TestTimeouts.LEASE.toString());
     all.putAll(settings);
     return new Application(classes, all, extensions, beans);
   }

@@ -1,6 +1,6 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Who hears of the children of other nodes, and that nothing is listened to if nobody does. */
 @Tag("proves:child-events")
 @Tag("nodes")
+@Tag("gate")
 class ClusterWideTest {
 
   private static final int PORT = TestPorts.draw();

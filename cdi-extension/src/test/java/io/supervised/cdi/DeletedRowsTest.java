@@ -111,8 +111,7 @@ class DeletedRowsTest {
             "supervised.store.data-source", "store",
             "supervised.store.on-failure", "refuse",
             "supervised.names.remember-ended", "1s",
-            "supervised.segments", "16",
-            "supervised.call.deadline", "1m"),
+            "supervised.segments", "16"),
         Account.class,
         Audit.class,
         Database.class);

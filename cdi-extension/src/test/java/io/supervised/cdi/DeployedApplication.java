@@ -1,6 +1,6 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;

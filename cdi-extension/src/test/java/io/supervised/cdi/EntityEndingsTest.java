@@ -1,6 +1,6 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Entities that delete themselves in a continuation, or while other entities wait for them. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:entities")
 class EntityEndingsTest {
 

@@ -115,8 +115,7 @@ class LifeWritesTest {
         Map.of(
             "supervised.store.data-source", "store",
             "supervised.store.on-failure", "refuse",
-            "supervised.segments", "16",
-            "supervised.call.deadline", "1m"),
+            "supervised.segments", "16"),
         Order.class,
         Note.class,
         Database.class);

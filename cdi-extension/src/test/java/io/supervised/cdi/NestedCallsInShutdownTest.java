@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A call that is running when its segment closes can still call the other children of that segment. */
 @Tag("nodes")
+@Tag("gate")
 class NestedCallsInShutdownTest {
 
   private static final Semaphore ENTERED = new Semaphore(0);

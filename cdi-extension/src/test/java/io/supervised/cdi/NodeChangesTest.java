@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What children see when nodes die, leave and start again. */
 @Tag("proves:node-events")
 @Tag("slow")
+@Tag("gate")
 class NodeChangesTest {
 
   private static final int PORT = TestPorts.draw();

@@ -1,6 +1,6 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** An entity stops before its deletion has had its turn. The holder knows that nothing has happened. */
 @Tag("nodes")
+@Tag("gate")
 class PostponedDeletionTest {
 
   /** More than an entry remembers. */

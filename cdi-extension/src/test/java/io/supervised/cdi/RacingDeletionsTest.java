@@ -1,6 +1,6 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Another caller deletes an entity while a call runs in which the entity deletes itself. Only one of them can end it. */
 @Tag("nodes")
+@Tag("gate")
 class RacingDeletionsTest {
 
   private static final Semaphore ENTERED = new Semaphore(0);

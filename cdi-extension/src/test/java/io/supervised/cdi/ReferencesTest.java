@@ -1,6 +1,6 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Stubs of one child are equal, and the instance of a child travels as its stub. */
 @Tag("nodes")
+@Tag("gate")
 class ReferencesTest {
   private static Application application;
   private static Supervisor supervisor;

@@ -1,7 +1,7 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
-import static io.supervised.cdi.Patience.START;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +10,7 @@ import io.supervised.ChildState;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
 import jakarta.annotation.PreDestroy;
@@ -67,7 +68,8 @@ class SigtermTest {
             "-Dsupervised.transport.port=" + PORT,
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,
             "-Dsupervised.cluster.name=extension-test",
-            "-Dsupervised.node.start-timeout=PT2M") // the machine may be busy with other things
+            "-Dsupervised.lease.duration=" + TestTimeouts.LEASE,
+            "-Dsupervised.node.start-timeout=" + START)
         .log(log)
         .start();
   }

@@ -1,13 +1,14 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
-import static io.supervised.cdi.Patience.START;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.START;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.event.NodeDown;
 import io.supervised.event.NodeUp;
 import io.supervised.launcher.LaunchedProcess;
@@ -99,7 +100,8 @@ class StatefulSetTest {
                 "-Dsupervised.transport.bind-address=" + name + ".shop-nodes",
                 "-Dsupervised.transport.port=" + PORT,
                 "-Dsupervised.transport.secret=known-to-these-pods",
-                "-Dsupervised.node.start-timeout=PT2M") // the machine may be busy with other things
+                "-Dsupervised.lease.duration=" + TestTimeouts.LEASE,
+                "-Dsupervised.node.start-timeout=" + START)
             .log(folder.resolve(name + ".log"))
             .start());
   }

@@ -1,7 +1,7 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
 import static io.supervised.engine.testing.BackupCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -167,6 +167,7 @@ class TerminateEntitiesTest {
   }
 
   @Test
+  @Tag("gate")
   void a_removed_coordinator_keeps_its_decision_until_an_operator_has_ended_the_unit() {
     ClusterSupervisor first = start(Stock.class, Sale.class);
     first.entities(Stock.class).get("tea").add();

@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** A deletion that the database has not committed can still be lost, so no call may report it. */
 @Tag("nodes")
+@Tag("gate")
 class UnacknowledgedDeletionTest {
 
   private static final CompletableFuture<Boolean> STOPPED = new CompletableFuture<>();
@@ -83,14 +85,14 @@ class UnacknowledgedDeletionTest {
         CompletableFuture<Boolean> deletion = CompletableFuture.supplyAsync(
             () -> memos.delete("m"), task -> new Thread(task).start());
         try {
-          STOPPED.get(1, MINUTES);
+          STOPPED.get(SOON.toSeconds(), SECONDS);
           assertThatThrownBy(memos.child("m").within(Duration.ofSeconds(1)).proxy()::text)
               .isInstanceOf(NotExecutedException.class)
               .isNotInstanceOf(NoSuchChildException.class);
         } finally {
           available.complete(true);
         }
-        assertThat(deletion.get(1, MINUTES)).isTrue();
+        assertThat(deletion.get(SOON.toSeconds(), SECONDS)).isTrue();
         assertThatThrownBy(memos.get("m")::text).isInstanceOf(NoSuchChildException.class);
       }
     }

@@ -1,7 +1,7 @@
 package io.supervised.cdi;
 
-import static io.supervised.cdi.Patience.SOON;
 import static io.supervised.engine.testing.BackupCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;

@@ -2,6 +2,7 @@ package io.supervised.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.launcher.TimeFactor;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BurdensTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = TimeFactor.seconds(60);
 
   @TempDir
   Path folder;

@@ -12,6 +12,7 @@ import io.supervised.faults.network.Link;
 import io.supervised.faults.network.Namespaces;
 import io.supervised.faults.network.Network;
 import io.supervised.faults.schedule.FaultKind;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proves:state")
 class OlderStatesTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration LIMIT = TimeFactor.minutes(3);
   private static final Set<Link> AROUND_THE_FIRST =
       Set.of(new Link(1, 2), new Link(2, 1), new Link(1, 3), new Link(3, 1));
 

@@ -9,6 +9,7 @@ import io.supervised.faults.history.Event;
 import io.supervised.faults.history.EventKind;
 import io.supervised.faults.history.History;
 import io.supervised.faults.schedule.FaultKind;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,13 +29,14 @@ class PauseTest {
 
   private static final int PAUSED = 1;
   private static final List<Integer> OTHERS = List.of(2, 3);
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration LIMIT = TimeFactor.minutes(3);
 
   @TempDir
   Path folder;
 
   /** So long that two thirds of it are left for a machine that is busy with other things. */
   @Test
+  @Tag("gate")
   void a_third_of_the_lease_moves_nothing() throws IOException, InterruptedException {
     Scene scene = Scene.play(
         folder,

@@ -10,6 +10,7 @@ import io.supervised.faults.history.EventLog;
 import io.supervised.faults.history.History;
 import io.supervised.faults.history.Life;
 import io.supervised.faults.network.Loopback;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 class StateUnderPauseTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = TimeFactor.seconds(60);
 
   @TempDir
   Path folder;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class StutterTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = TimeFactor.seconds(60);
 
   private LaunchedProcess process;
 

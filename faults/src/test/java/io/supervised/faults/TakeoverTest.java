@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proves:takeover")
 @Tag("proves:survivor")
 @Tag("processes")
+@Tag("gate")
 class TakeoverTest {
 
   private final ByteArrayOutputStream told = new ByteArrayOutputStream();

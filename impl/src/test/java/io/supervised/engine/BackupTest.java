@@ -169,6 +169,7 @@ class BackupTest {
   }
 
   @Test
+  @Tag("gate")
   void nothing_is_overwritten_without_the_replace_option() throws IOException {
     ClusterSupervisor node = source.start("a");
     Path file = populateAndBackUp(node);
@@ -216,6 +217,7 @@ class BackupTest {
   }
 
   @Test
+  @Tag("gate")
   void a_backup_warns_of_a_restore_that_began_and_ended_meanwhile() throws IOException {
     ClusterSupervisor node = source.start("a");
     Path file = directory.resolve("backup");

@@ -110,6 +110,7 @@ class ConsistentBackupTest {
   }
 
   @Test
+  @Tag("gate")
   void changes_of_children_that_were_already_read_are_in_the_backup() throws IOException {
     // so small that a write is fetched in several pieces
     CallOptions smallCalls = new CallOptions(SOON, 10_000, 2_048, List.of());
@@ -172,6 +173,7 @@ class ConsistentBackupTest {
   }
 
   @Test
+  @Tag("gate")
   void a_pause_holds_back_replies_until_it_expires_and_then_is_no_cut() {
     try (TransferBank bank = new TransferBank("cut-source", in(Mode.MEMORY))) {
       ClusterSupervisor node = bank.start("a");

@@ -113,6 +113,7 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void an_observer_of_a_later_event_cannot_credit_a_restored_account() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       ClusterSupervisor node = bank.open("a").get(0);
@@ -127,6 +128,7 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void an_abandoned_call_cannot_credit_a_restored_account() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       ClusterSupervisor node = bank.open("a").get(0);
@@ -153,6 +155,7 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void a_new_cluster_does_not_overwrite_the_backup_that_it_waits_for() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       command(bank.open("a").get(0), 0, "backup", backup());
@@ -172,6 +175,7 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void the_commands_explain_an_interrupted_restore() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       ClusterSupervisor node = bank.open("a").get(0);
@@ -190,6 +194,7 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void a_child_that_has_moved_since_the_backup_is_not_reported_as_terminated() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       ClusterSupervisor node = bank.open("a").get(0);
@@ -206,6 +211,7 @@ class ConsistentRestoreTest {
   }
 
   @Test
+  @Tag("gate")
   void a_restore_gives_way_to_a_later_one() {
     try (TransferBank bank = bank(Mode.MEMORY)) {
       ClusterSupervisor node = bank.open("a").get(0);

@@ -31,6 +31,7 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.launcher.TimeFactor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -53,7 +54,7 @@ class IsolatedNodeStateTest {
 
   private static final Duration LEASE = Duration.ofSeconds(2);
   /** Shortly after the lease expires, and before the data grid's 15 s timeout could have ended anything. */
-  private static final Duration AFTER_LEASE_EXPIRY = LEASE.plusSeconds(10);
+  private static final Duration AFTER_LEASE_EXPIRY = LEASE.plus(TimeFactor.seconds(10));
 
   /** JGroups suspects a member 10 s after its last heartbeat, of which it sends one every 2 s. */
   private static final Duration BEFORE_HEARTBEATS_TIME_OUT = Duration.ofSeconds(7);

@@ -27,6 +27,7 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +42,12 @@ import org.junit.jupiter.api.Test;
 /** One of three nodes is isolated in both directions, and then rejoins as a new incarnation. */
 @Tag("proves:quorum-loss")
 @Tag("nodes")
+@Tag("gate")
 class IsolatedNodeTest {
 
   private static final Duration LEASE = Duration.ofSeconds(2);
   /** Shortly after the lease expires, and before the data grid's 15 s timeout could have ended anything. */
-  private static final Duration AFTER_LEASE_EXPIRY = LEASE.plusSeconds(10);
+  private static final Duration AFTER_LEASE_EXPIRY = LEASE.plus(TimeFactor.seconds(10));
 
   private static final List<String> NAMES =
       IntStream.range(0, 12).mapToObj(number -> "lamp-" + number).sorted().toList();

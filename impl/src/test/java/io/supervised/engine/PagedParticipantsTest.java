@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys, reminders and receipts of entities that are backed up or moved during a unit of work. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:backup")
 class PagedParticipantsTest {
 

@@ -61,6 +61,7 @@ class PartitionedStateTest {
   }
 
   @Test
+  @Tag("gate")
   void children_without_a_replica_are_unavailable_until_the_loss_is_accepted(@TempDir Path folder) {
     AdminOptions admin =
         new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(BackupCluster.TOKEN), false);
@@ -130,6 +131,7 @@ class PartitionedStateTest {
   }
 
   @Test
+  @Tag("gate")
   void a_failover_needs_no_new_topology() {
     ClusterSupervisor a = start("a", copies(2));
     ClusterSupervisor b = start("b", copies(2));

@@ -100,6 +100,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
+  @Tag("gate")
   void a_journal_opens(String release) throws IOException {
     Files.write(directory.resolve("only-1-1.journal"), released(release, "bank.journal"));
     try (ReleasedBank bank = new ReleasedBank()) {

@@ -66,6 +66,7 @@ class TombstonePurgeTest {
   }
 
   @Test
+  @Tag("gate")
   void terminated_children_are_purged_on_every_node_and_the_others_keep_their_state() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
@@ -99,6 +100,7 @@ class TombstonePurgeTest {
   }
 
   @Test
+  @Tag("gate")
   void a_state_that_returns_without_its_purged_entry_is_removed_after_a_join() {
     ClusterSupervisor a = start("a");
     ChildRegistry registry = RegistryInspector.registry(a.slot.current().orElseThrow());
@@ -117,6 +119,7 @@ class TombstonePurgeTest {
   }
 
   @Test
+  @Tag("gate")
   void restored_children_are_purged_in_the_same_cluster_and_in_a_new_one() {
     Path backup = disks.resolve("backup");
     try (ClusterSupervisor source = start("a")) {

@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,11 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
-@SupervisedCluster(
-    nodes = 2,
-    discovery = false,
-    beans = AdvanceTimeTest.Relay.class,
-    settings = "supervised.call.deadline=1m")
+@SupervisedCluster(nodes = 2, discovery = false, beans = AdvanceTimeTest.Relay.class)
 class AdvanceTimeTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
@@ -64,9 +61,7 @@ class AdvanceTimeTest {
   void it_returns_when_a_passivated_childs_reminder_has_had_all_its_effects(TestCluster cluster) {
     TestNode node = cluster.node(0);
     relay(node, "first").startAfter(HOUR.multipliedBy(2));
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> node.supervisor().isPassivated("relay-first"));
+    await().atMost(SOON).until(() -> node.supervisor().isPassivated("relay-first"));
 
     cluster.advanceTime(HOUR);
     assertThat(relay(node, "0").received()).isZero();

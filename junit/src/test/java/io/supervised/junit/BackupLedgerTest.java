@@ -26,11 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
     discovery = false,
     beans = {BackupLedgerTest.Alarm.class, BackupLedgerTest.Till.class, BackupLedgerTest.Bank.class
     },
-    settings = {
-      "supervised.call.deadline=1m",
-      "supervised.admin.port=16900",
-      "supervised.admin.token=" + BackupLedgerTest.TOKEN
-    })
+    settings = {"supervised.admin.port=16900", "supervised.admin.token=" + BackupLedgerTest.TOKEN})
 class BackupLedgerTest {
 
   static final String TOKEN = "only-for-operators";

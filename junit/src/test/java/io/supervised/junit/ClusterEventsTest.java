@@ -1,6 +1,7 @@
 package io.supervised.junit;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildContext;
@@ -28,8 +29,7 @@ import org.junit.jupiter.api.Test;
       ClusterEventsTest.Order.class,
       ClusterEventsTest.Dashboard.class,
       ClusterEventsTest.Bookkeeping.class
-    },
-    settings = "supervised.call.deadline=1m")
+    })
 class ClusterEventsTest {
 
   private static final int HOPS = 8;
@@ -99,7 +99,7 @@ class ClusterEventsTest {
     }
 
     OrderPaid next() throws InterruptedException {
-      return events.poll(1, MINUTES);
+      return events.poll(SOON.toSeconds(), SECONDS);
     }
   }
 

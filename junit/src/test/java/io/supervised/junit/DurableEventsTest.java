@@ -1,6 +1,7 @@
 package io.supervised.junit;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = {DurableEventsTest.Parcel.class, DurableEventsTest.History.class},
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class DurableEventsTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
@@ -199,7 +200,7 @@ class DurableEventsTest {
     CompletionStage<Integer> waiting = parcels
         .child("active")
         .await(Parcel::scans, scans -> seen.complete(scans) && scans < 0, HOUR);
-    seen.get(1, MINUTES);
+    seen.get(SOON.toSeconds(), SECONDS);
     parcels.get("active").scan();
     Parcel active = parcels.ifExists("active").orElseThrow();
     parcels.get("itself").scanAndEnd();
@@ -214,7 +215,7 @@ class DurableEventsTest {
       assertThat(parcels.delete(id)).as(id).isFalse();
     }
     assertThatThrownBy(active::scans).isInstanceOf(NoSuchChildException.class);
-    assertThatThrownBy(() -> waiting.toCompletableFuture().get(1, MINUTES))
+    assertThatThrownBy(() -> waiting.toCompletableFuture().get(SOON.toSeconds(), SECONDS))
         .hasCauseInstanceOf(NoSuchChildException.class);
     parcels.get("reused").scan();
     assertThat(parcels.get("reused").scans()).isOne();

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Test;
       ElapseTest.Meter.class,
       ElapseTest.Session.class,
       ElapseTest.Report.class
-    },
-    settings = "supervised.call.deadline=1m")
+    })
 class ElapseTest {
 
   private static final Duration HOUR = Duration.ofHours(1);

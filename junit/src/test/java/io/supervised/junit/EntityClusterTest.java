@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     discovery = false,
     beans = EntityClusterTest.Account.class,
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class EntityClusterTest {
   private static final AtomicInteger ACTIVATIONS = new AtomicInteger();
 

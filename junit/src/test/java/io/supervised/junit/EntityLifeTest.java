@@ -1,6 +1,7 @@
 package io.supervised.junit;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -55,11 +56,7 @@ import org.junit.jupiter.api.Test;
       EntityLifeTest.Auction.class,
       EntityLifeTest.Projection.class
     },
-    settings = {
-      "supervised.call.deadline=1m",
-      "supervised.segments=16",
-      "supervised.node.child-stop-timeout=1m"
-    })
+    settings = {"supervised.segments=16", "supervised.node.child-stop-timeout=1m"})
 class EntityLifeTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -113,13 +110,13 @@ class EntityLifeTest {
     }
 
     void awaitObserver() {
-      await().atMost(MINUTE).until(() -> running.get() > 0);
+      await().atMost(SOON).until(() -> running.get() > 0);
     }
 
     void finishesWith(List<String> expected) {
       gate.complete(true);
       await()
-          .atMost(MINUTE)
+          .atMost(SOON)
           .pollDelay(Duration.ZERO)
           .untilAsserted(() -> assertThat(texts).isEqualTo(expected));
       assertThat(faults).isEmpty();
@@ -260,6 +257,7 @@ class EntityLifeTest {
   }
 
   @Test
+  @Tag("gate")
   void an_outage_of_the_store_delays_the_end_of_an_entity_and_drops_no_event(TestCluster cluster) {
     Entities<Note> notes =
         notes(cluster.nodes().stream().filter(TestNode::isMember).findFirst().orElseThrow());
@@ -335,13 +333,13 @@ class EntityLifeTest {
             Note::text,
             text -> busy.complete(true) ? !replaced.join() : text.equals("new"),
             Duration.ofHours(1));
-    busy.get(1, MINUTES);
+    busy.get(SOON.toSeconds(), SECONDS);
 
     notes.delete("watched");
     notes.get("watched").save("new");
     replaced.complete(true);
 
-    assertThatThrownBy(() -> wait.toCompletableFuture().get(1, MINUTES))
+    assertThatThrownBy(() -> wait.toCompletableFuture().get(SOON.toSeconds(), SECONDS))
         .hasCauseInstanceOf(NoSuchChildException.class);
     row("watched").finishesWith(List.of("old", "note deleted", "new"));
   }
@@ -375,12 +373,12 @@ class EntityLifeTest {
 
     CompletableFuture<Void> stop =
         CompletableFuture.runAsync(leaving::stop, task -> new Thread(task).start());
-    await().atMost(MINUTE).until(() -> leaving.supervisor().localChildren().isEmpty());
+    await().atMost(SOON).until(() -> leaving.supervisor().localChildren().isEmpty());
     notes.delete("left");
 
     assertThat(cluster.node(0).supervisor().nodes()).hasSize(3);
     row("left").finishesWith(List.of("first", "placed", "note deleted"));
-    stop.get(1, MINUTES);
+    stop.get(SOON.toSeconds(), SECONDS);
   }
 
   @Test
@@ -416,6 +414,7 @@ class EntityLifeTest {
   }
 
   @Test
+  @Tag("gate")
   void a_successor_whose_creation_fails_does_not_exist_and_loses_no_event(TestCluster cluster) {
     Entities<Auction> auctions = cluster.node(0).supervisor().entities(Auction.class);
     row("heir").slowDown();
@@ -446,7 +445,7 @@ class EntityLifeTest {
 
     row("last").finishesWith(List.of("last", "auction deleted"));
     await()
-        .atMost(MINUTE)
+        .atMost(SOON)
         .until(() -> cluster.node(0).supervisor().whereIs("auction/last").isEmpty());
     assertThat(auctions.ifExists("last")).isEmpty();
   }
@@ -461,19 +460,20 @@ class EntityLifeTest {
     assertExisting(cluster, Auction.class, "denied", Set.of());
 
     row("denied").gate.complete(true);
-    assertThat(opening).failsWithin(MINUTE);
+    assertThat(opening).failsWithin(SOON);
     cluster.awaitDeliveries();
     row("denied").finishesWith(List.of("opening"));
   }
 
   @Test
+  @Tag("gate")
   void an_observer_has_the_last_state_of_an_expired_entity_and_does_not_revive_it(
       TestCluster cluster) {
     Entities<Note> notes = notes(cluster.node(0));
     notes.get("curious").save("stock");
     cluster.elapse(UNTIL_EXPIRY);
 
-    assertThat(row("curious").read).succeedsWithin(MINUTE).isInstanceOf(NoSuchChildException.class);
+    assertThat(row("curious").read).succeedsWithin(SOON).isInstanceOf(NoSuchChildException.class);
     row("curious").finishesWith(List.of("stock", "note expired"));
     assertThat(row("curious").lastTexts.values()).containsExactly("stock");
     assertThat(notes.ifExists("curious")).isEmpty();

@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Child;
@@ -16,11 +17,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = {Parcel.class, History.class},
-    settings = {
-      "supervised.call.deadline=1m",
-      "supervised.segments=16",
-      "supervised.cluster.format-level=4"
-    })
+    settings = {"supervised.segments=16", "supervised.cluster.format-level=4"})
 class FormatLevelTest {
 
   record Scans(int scans) {}
@@ -33,7 +30,7 @@ class FormatLevelTest {
         parcel.await(Parcel::scans, scans -> scans > 0, Duration.ofMinutes(1));
     parcel.run(Parcel::scan); // fires a durable event
 
-    assertThat(scanned).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(1);
+    assertThat(scanned).succeedsWithin(SOON).isEqualTo(1);
     assertThat(cluster.node(0).supervisor().entities(Parcel.class).read("early", Scans.class))
         .contains(new Scans(1));
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
     nodes = 2,
     discovery = false,
     beans = IdleTimeTest.Session.class,
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class IdleTimeTest {
 
   @SupervisedEntity(passivateAfter = "10m", expireAfter = "15m")

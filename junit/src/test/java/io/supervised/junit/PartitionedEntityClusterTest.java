@@ -3,9 +3,5 @@ package io.supervised.junit;
 @SupervisedCluster(
     discovery = false,
     beans = EntityClusterTest.Account.class,
-    settings = {
-      "supervised.call.deadline=1m",
-      "supervised.segments=16",
-      "supervised.registry=distributed"
-    })
+    settings = {"supervised.segments=16", "supervised.registry=distributed"})
 class PartitionedEntityClusterTest extends EntityClusterTest {}

@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -32,15 +33,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * states of entities. The names and fields of the nested classes are part of the data, and must not change.
  */
 @Tag("nodes")
+@Tag("gate")
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
     beans = {ReleasedShopTest.Basket.class, ReleasedShopTest.Shop.class},
-    settings = {
-      "supervised.admin.port=17770",
-      ReleasedBackup.TOKEN_SETTING,
-      "supervised.call.deadline=1m",
-      "supervised.segments=4"
+    settings = {"supervised.admin.port=17770", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 class ReleasedShopTest {
   record Content(List<String> items) {}
@@ -123,7 +121,7 @@ class ReleasedShopTest {
         .isInstanceOf(IdempotencyConflictException.class);
     backup.setAge(Duration.ofHours(2));
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(SOON)
         .untilAsserted(() -> assertThat(shop.observed())
             .containsExactlyInAnyOrder(new Sold("tea"), content("milk"), content("rice")));
     assertThat(baskets.read("open", Content.class)).contains(content("tea"));

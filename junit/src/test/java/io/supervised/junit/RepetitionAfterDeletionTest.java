@@ -1,6 +1,8 @@
 package io.supervised.junit;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildContext;
@@ -21,10 +23,11 @@ import org.junit.jupiter.api.Test;
 
 /** A node repeats a keyed call after a failover, but a deletion may have taken the receipt of its first attempt. */
 @Tag("nodes")
+@Tag("gate")
 @SupervisedCluster(
     discovery = false,
     beans = {RepetitionAfterDeletionTest.Till.class, RepetitionAfterDeletionTest.LostReply.class},
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class RepetitionAfterDeletionTest {
   private static final AtomicBoolean HOLDING = new AtomicBoolean(true);
   private static final Semaphore HELD = new Semaphore(0);
@@ -101,9 +104,9 @@ class RepetitionAfterDeletionTest {
     holder.kill();
     KILLED.release(2);
 
-    assertThat(addition.get(2, MINUTES)).isEqualTo(6);
+    assertThat(addition.get(2 * SOON.toSeconds(), SECONDS)).isEqualTo(6);
     assertThat(closing)
-        .failsWithin(2, MINUTES)
+        .failsWithin(2 * SOON.toSeconds(), SECONDS)
         .withThrowableThat()
         .havingCause()
         .isInstanceOf(OutcomeUnknownException.class)

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = ScheduledRemindersTest.Subscription.class,
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class ScheduledRemindersTest {
   private static final ZoneId KATHMANDU = ZoneId.of("Asia/Kathmandu");
   private static final Duration DAY = Duration.ofDays(1);

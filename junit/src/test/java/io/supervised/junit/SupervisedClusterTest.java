@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(
-    beans = SupervisedClusterTest.Counter.class,
-    settings = "supervised.call.deadline=PT30S")
+@SupervisedCluster(beans = SupervisedClusterTest.Counter.class)
 class SupervisedClusterTest {
 
   @Supervised(durability = Durability.EACH_CALL)
@@ -97,7 +95,7 @@ class SupervisedClusterTest {
   @Tag("nodes")
   @SupervisedCluster(
       beans = {Counter.class, Careless.class, Careful.class},
-      settings = {"supervised.lease.duration=PT1S", "supervised.call.deadline=PT30S"})
+      settings = "supervised.lease.duration=PT1S")
   class WithAShortLease {
 
     @Test

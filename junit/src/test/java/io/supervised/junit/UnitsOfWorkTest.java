@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -57,10 +58,9 @@ import org.junit.jupiter.api.Test;
       UnitsOfWorkTest.Clerk.class,
       UnitsOfWorkTest.Audit.class
     },
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class UnitsOfWorkTest {
 
-  private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Set<String> OBSERVED = ConcurrentHashMap.newKeySet();
 
   record Booked(String text) {}
@@ -259,7 +259,7 @@ class UnitsOfWorkTest {
     cluster.awaitDeliveries();
 
     await()
-        .atMost(MINUTE)
+        .atMost(SOON)
         .untilAsserted(() -> assertThat(OBSERVED)
             .containsOnly("booked a", "booked b", "announced a", "announced b"));
     assertThat(accounts.get("c").balance()).isEqualTo(102);
@@ -350,7 +350,7 @@ class UnitsOfWorkTest {
           cluster::start, cluster.node(1)::stop, cluster.node(2)::kill, () -> {})) {
         int before = done.get();
         await()
-            .atMost(MINUTE.multipliedBy(2))
+            .atMost(SOON.multipliedBy(2))
             .until(() -> done.get() > before + 100 || clients.stream().anyMatch(Future::isDone));
         fault.run();
       }

@@ -1,6 +1,7 @@
 package io.supervised.junit;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = {WatchTest.Counter.class, WatchTest.Scratch.class, WatchTest.Order.class},
-    settings = {"supervised.call.deadline=1m", "supervised.segments=16"})
+    settings = "supervised.segments=16")
 class WatchTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -202,7 +203,7 @@ class WatchTest {
     }
 
     Object next() throws InterruptedException {
-      return received.poll(1, MINUTES);
+      return received.poll(SOON.toSeconds(), SECONDS);
     }
 
     void endsWith(String id) throws InterruptedException {
@@ -235,7 +236,7 @@ class WatchTest {
   }
 
   private static <R> R outcome(CompletionStage<R> stage) throws Exception {
-    return stage.toCompletableFuture().get(1, MINUTES);
+    return stage.toCompletableFuture().get(SOON.toSeconds(), SECONDS);
   }
 
   @Test

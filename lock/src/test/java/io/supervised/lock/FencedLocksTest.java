@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
+import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
     beans = {FencedLocks.class, LockChild.class})
 class FencedLocksTest {
 
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = TimeFactor.minutes(1);
   private static final int ROUNDS = 20;
 
   /** Is guarded by the lock alone. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 @SupervisedCluster(
     nodes = 1,
     discovery = false,

@@ -10,6 +10,7 @@ import io.supervised.Supervisor;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
+import io.supervised.launcher.TimeFactor;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -23,14 +24,10 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = {FencedLocks.class, LockChild.class, HoldLifecycleTest.Importer.class},
-    settings = {
-      "supervised.defaults.restart=temporary",
-      "supervised.defaults.max-restarts=0",
-      "supervised.call.deadline=PT1M"
-    })
+    settings = {"supervised.defaults.restart=temporary", "supervised.defaults.max-restarts=0"})
 class HoldLifecycleTest {
 
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = TimeFactor.minutes(1);
 
   private FencedLocks locks;
   private Supervisor supervisor;

@@ -1,5 +1,6 @@
 package io.supervised.lock;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
     settings = {
       "supervised.admin.port=17740",
       "supervised.admin.token=" + LockCommandsTest.TOKEN,
-      "supervised.bean.fencedLock.passivate-after=PT1S",
-      "supervised.call.deadline=PT1M"
+      "supervised.bean.fencedLock.passivate-after=PT1S"
     })
 class LockCommandsTest {
 
@@ -46,9 +46,7 @@ class LockCommandsTest {
   void an_operator_sees_the_holder_of_a_passivated_lock_and_releases_it()
       throws InterruptedException {
     Hold stuck = lock("stock/eu west");
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> node.supervisor().localChildren().isEmpty());
+    await().atMost(SOON).until(() -> node.supervisor().localChildren().isEmpty());
     assertThat(command("locks"))
         .contains(
             "stock/eu west", node.name(), "thread " + Thread.currentThread().getName(), "since");

@@ -1,5 +1,6 @@
 package io.supervised.lock;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +62,7 @@ class LostAnswerTest {
     assertThat(acquired).isDone();
     assertThat(released).isNotDone();
     reachable = true;
-    assertThat(released).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(acquired.join());
+    assertThat(released).succeedsWithin(SOON).isEqualTo(acquired.join());
   }
 
   @SuppressWarnings("unchecked") // all calls are to locks

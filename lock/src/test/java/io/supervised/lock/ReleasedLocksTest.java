@@ -13,15 +13,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The locks and rate limits that the releases stored keep their fences and permits. */
 @Tag("nodes")
+@Tag("gate")
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
     beans = {FencedLocks.class, LockChild.class, RateLimits.class, RateLimitChild.class},
-    settings = {
-      "supervised.admin.port=17780",
-      ReleasedBackup.TOKEN_SETTING,
-      "supervised.call.deadline=1m",
-      "supervised.segments=4"
+    settings = {"supervised.admin.port=17780", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 class ReleasedLocksTest {
   private static final Rate THREE_A_DAY = new Rate(3, Duration.ofDays(1));

@@ -2,6 +2,7 @@ package io.supervised.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.launcher.TimeFactor;
 import io.supervised.tck.application.Numbered;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,13 +12,10 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 
-/**
- * What becomes true in a while. The limit is 20 s times the system property {@code supervised.tck.timeout-multiplier}
- * (default 1).
- */
+/** Waits for what becomes true in a while. The limit is a minute, multiplied by the {@link TimeFactor}. */
 public final class Eventually {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = TimeFactor.minutes(1);
 
   private Eventually() {}
 
@@ -33,7 +31,7 @@ public final class Eventually {
 
   private static void holds(int factor, Duration interval, ThrowingRunnable assertion) {
     Awaitility.await()
-        .atMost(Duration.ofMillis((long) (LIMIT.toMillis() * factor * multiplier())))
+        .atMost(LIMIT.multipliedBy(factor))
         .pollInterval(interval)
         .ignoreExceptionsInstanceOf(IllegalStateException.class)
         .untilAsserted(assertion);
@@ -41,7 +39,7 @@ public final class Eventually {
 
   /** How much longer everything may take on this machine. */
   public static double multiplier() {
-    return Double.parseDouble(System.getProperty("supervised.tck.timeout-multiplier", "1"));
+    return TimeFactor.VALUE;
   }
 
   /** These nodes are the members, each child of {@link Numbered} runs on exactly one of them, none on too many, and none is about to move. */

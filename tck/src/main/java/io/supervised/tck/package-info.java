@@ -4,7 +4,7 @@
  *
  * <p>To run them, depend on this artifact, provide a {@code TckCluster} by {@code META-INF/services}, and let Surefire scan
  * the artifact ({@code dependenciesToScan}). {@link io.supervised.tck.server.ServerCluster} is a driver that there is: nodes in real
- * servers, each a process. Waiting is as long as {@code supervised.tck.timeout-multiplier} says (default 1).
+ * servers, each a process. The system property {@code test.time-factor} multiplies all time limits (default 1).
  */
 @NullMarked
 package io.supervised.tck;

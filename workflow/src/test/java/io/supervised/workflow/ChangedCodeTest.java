@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(nodes = 1, beans = ChangedCodeTest.Ends.class, settings = ScriptedRuns.DEADLINE)
+@SupervisedCluster(nodes = 1, beans = ChangedCodeTest.Ends.class)
 class ChangedCodeTest extends ScriptedRuns {
 
   private Consumer<Steps> release(Consumer<Steps> beforeWait) {

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(nodes = 1, settings = ScriptedRuns.DEADLINE)
+@SupervisedCluster(nodes = 1)
 class CheckoutTest extends ScriptedRuns {
 
   @Test

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Holds one checkout just before each of its writes and one just after it, and then kills the node of them all. */
 @Tag("nodes")
 @Isolated // the tests share static fields and ports
-@SupervisedCluster(settings = {ScriptedRuns.DEADLINE, "supervised.lease.duration=20s"})
+@SupervisedCluster(settings = "supervised.lease.duration=20s")
 class CrashTest {
 
   /** A checkout passes two for each write: 14 if it is shipped, and 20 if it is cancelled. */

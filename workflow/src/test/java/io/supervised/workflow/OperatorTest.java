@@ -26,11 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @SupervisedCluster(
     nodes = 1,
-    settings = {
-      ScriptedRuns.DEADLINE,
-      "supervised.admin.port=17750",
-      "supervised.admin.token=" + OperatorTest.TOKEN
-    })
+    settings = {"supervised.admin.port=17750", "supervised.admin.token=" + OperatorTest.TOKEN})
 class OperatorTest extends ScriptedRuns {
 
   static final String TOKEN = "only-for-operators";

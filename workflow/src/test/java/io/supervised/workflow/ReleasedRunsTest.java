@@ -28,13 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs that the releases stored in each {@link Situation} continue to their ends, and repeat no finished step. */
 @Tag("nodes")
+@Tag("gate")
 @SupervisedCluster(
     nodes = 1,
-    settings = {
-      "supervised.admin.port=17760",
-      ReleasedBackup.TOKEN_SETTING,
-      ScriptedRuns.DEADLINE,
-      "supervised.segments=4"
+    settings = {"supervised.admin.port=17760", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 class ReleasedRunsTest {
   private Workflows workflows;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Entities;
 import io.supervised.junit.TestCluster;
+import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -19,10 +20,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated // the tests share static fields and ports
 abstract class ScriptedRuns {
 
-  static final Duration PATIENCE = Duration.ofMinutes(1);
+  static final Duration PATIENCE = TimeFactor.minutes(1);
   static final Duration DAY = Duration.ofDays(1);
   static final Signal<String> GO = new Signal<>("go", String.class);
-  static final String DEADLINE = "supervised.call.deadline=1m";
 
   final List<String> effects = new CopyOnWriteArrayList<>();
   TestCluster cluster;

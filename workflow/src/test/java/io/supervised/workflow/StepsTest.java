@@ -29,9 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(
-    nodes = 1,
-    settings = {ScriptedRuns.DEADLINE, "supervised.strict=true"})
+@SupervisedCluster(nodes = 1, settings = "supervised.strict=true")
 class StepsTest extends ScriptedRuns {
 
   private static final Retry THRICE = new Retry(3, DAY, DAY.multipliedBy(2));

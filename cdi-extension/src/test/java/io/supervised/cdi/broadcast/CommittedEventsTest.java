@@ -1,6 +1,6 @@
 package io.supervised.cdi.broadcast;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An event that a child fires shares the outcome of its call. */
 @Tag("proves:events-after-commit")
 @Tag("slow")
+@Tag("gate")
 class CommittedEventsTest {
 
   private static final List<String> SEEN = new CopyOnWriteArrayList<>();

@@ -1,6 +1,7 @@
 package io.supervised.cdi.broadcast;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,7 +18,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -100,8 +100,7 @@ class SlowObserverTest {
 
   @BeforeAll
   static void start() {
-    application = Application.start(
-        TestPorts.draw(), Map.of("supervised.call.deadline", "1m"), Order.class, SearchIndex.class);
+    application = Application.start(TestPorts.draw(), Map.of(), Order.class, SearchIndex.class);
   }
 
   @AfterAll
@@ -115,7 +114,7 @@ class SlowObserverTest {
     Entities<Order> orders = application.supervisor().entities(Order.class);
     Row row = row(id);
     orders.get(id).set("placed");
-    row.begun.get(1, MINUTES);
+    row.begun.get(SOON.toSeconds(), SECONDS);
 
     switch (id) {
       case "restarted" -> application.supervisor().restartChild("order/" + id);
@@ -128,7 +127,7 @@ class SlowObserverTest {
     assertThat(row.writes).isEmpty();
     row.released.complete(true);
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> row.writes.contains("shipped"));
+    await().atMost(SOON).until(() -> row.writes.contains("shipped"));
     // The next activation repeats the event only if it was not waiting for the observer yet.
     assertThat(row.writes)
         .isIn(List.of("placed", "shipped"), List.of("placed", "placed", "shipped"));
@@ -138,6 +137,6 @@ class SlowObserverTest {
   private static void awaitEventOfAnotherEntity(String id) {
     row(id).begun.complete(true);
     application.supervisor().entities(Order.class).get(id).set("placed");
-    await().atMost(Duration.ofMinutes(1)).until(() -> !row(id).writes.isEmpty());
+    await().atMost(SOON).until(() -> !row(id).writes.isEmpty());
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.broadcast;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,7 +21,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -109,7 +109,7 @@ class UncreatedEntityTest {
 
       List<String> expected = List.of(
           "durable event of created", "cluster-wide event of created", "message of created");
-      await().atMost(Duration.ofMinutes(1)).until(() -> RECEIVED.containsAll(expected));
+      await().atMost(SOON).until(() -> RECEIVED.containsAll(expected));
       assertThat(RECEIVED).containsExactlyInAnyOrderElementsOf(expected);
     }
   }

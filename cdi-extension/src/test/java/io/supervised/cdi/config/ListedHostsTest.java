@@ -3,6 +3,7 @@ package io.supervised.cdi.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.launcher.TimeFactor;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ListedHostsTest {
 
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = TimeFactor.minutes(1);
 
   private final NodePorts ours = new NodePorts("shop-0", 17_800);
   private final NodePorts theirs = new NodePorts("shop-1", 17_800);

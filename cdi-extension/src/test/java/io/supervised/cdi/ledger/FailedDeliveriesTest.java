@@ -1,7 +1,7 @@
 package io.supervised.cdi.ledger;
 
-import static io.supervised.cdi.Patience.SOON;
 import static io.supervised.cdi.ledger.Saver.probe;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Undeliverable messages, a child's own termination, full outboxes and large backlogs, mostly on one node with a store. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:reliability")
 class FailedDeliveriesTest {
 

@@ -1,7 +1,7 @@
 package io.supervised.cdi.ledger;
 
-import static io.supervised.cdi.Patience.SOON;
 import static io.supervised.cdi.ledger.Wallet.probe;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reminders, idempotency keys and reliable messages in a container. The model test combines them with changes of the cluster. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:reliability")
 class LedgerTest {
   private static final int PORT = TestPorts.draw();

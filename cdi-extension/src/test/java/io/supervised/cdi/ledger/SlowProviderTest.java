@@ -1,6 +1,6 @@
 package io.supervised.cdi.ledger;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The threads and the memory that a node spends on entities which wait for a provider. */
 @Tag("nodes")
+@Tag("gate")
 class SlowProviderTest {
 
   private static final int JOBS = 12;
@@ -133,12 +134,8 @@ class SlowProviderTest {
 
   @BeforeAll
   static void start() {
-    app = Application.start(
-        TestPorts.draw(),
-        Map.of("supervised.call.deadline", "1m"),
-        Job.class,
-        Notifier.class,
-        Connection.class);
+    app =
+        Application.start(TestPorts.draw(), Map.of(), Job.class, Notifier.class, Connection.class);
     jobs = app.supervisor().entities(Job.class);
   }
 

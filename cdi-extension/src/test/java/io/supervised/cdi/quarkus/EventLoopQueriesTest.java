@@ -1,6 +1,6 @@
 package io.supervised.cdi.quarkus;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.runtime.BlockingOperationControl;

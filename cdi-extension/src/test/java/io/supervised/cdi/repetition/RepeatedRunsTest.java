@@ -14,7 +14,7 @@ import io.supervised.Scheduled;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
-import io.supervised.cdi.Patience;
+import io.supervised.engine.testing.TestTimeouts;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -626,11 +626,11 @@ class RepeatedRunsTest {
         new FutureTask<>(() -> application.supervisor().restartChild("account/" + id), true);
     body = account -> {
       new Thread(restart).start();
-      await().atMost(Patience.SOON).until(() -> !account.context.isActive());
+      await().atMost(TestTimeouts.SOON).until(() -> !account.context.isActive());
       own.add(5);
     };
     own.plain();
-    assertThat(restart).succeedsWithin(Patience.SOON);
+    assertThat(restart).succeedsWithin(TestTimeouts.SOON);
     assertBalances(5, 0);
   }
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** With {@code supervised.strict}, each {@link TransferVariant} is refused, or moves all of its money or none. */
 @Tag("slow")
+@Tag("gate")
 @Tag("proves:units")
 public class TransferVariantsTest {
 

@@ -1,6 +1,7 @@
 package io.supervised.cdi.transaction;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -160,7 +161,7 @@ class AbandonedTransactionsTest {
   }
 
   private static void assertIsolated(String code) throws Exception {
-    assertThat(found(code).get(1, MINUTES)).isEqualTo(Status.STATUS_NO_TRANSACTION);
+    assertThat(found(code).get(SOON.toSeconds(), SECONDS)).isEqualTo(Status.STATUS_NO_TRANSACTION);
     assertThat(ABANDONED.get(code).getStatus()).isEqualTo(Status.STATUS_ROLLEDBACK);
   }
 

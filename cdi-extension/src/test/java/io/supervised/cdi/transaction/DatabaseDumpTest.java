@@ -18,6 +18,7 @@ import io.supervised.cdi.Application;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.event.Durable;
 import io.supervised.launcher.DatabaseKind;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -156,12 +157,20 @@ class DatabaseDumpTest {
       nodes.add(Application.start(
           port + nodes.size(),
           Map.of(
-              "supervised.data-source", "shop",
-              "supervised.node.name", name,
-              "supervised.transport.bind-address", "127.0.0.1",
-              "supervised.transport.secret", "secret-of-the-test-cluster",
-              "supervised.store.timeout", "30s",
-              "supervised.segments", "8"),
+              "supervised.data-source",
+              "shop",
+              "supervised.node.name",
+              name,
+              "supervised.transport.bind-address",
+              "127.0.0.1",
+              "supervised.transport.secret",
+              "secret-of-the-test-cluster",
+              "supervised.transport.outage-tolerance",
+              TestTimeouts.LEASE.multipliedBy(3).toString(),
+              "supervised.store.timeout",
+              "30s",
+              "supervised.segments",
+              "8"),
           List.of(new TransactionExtension()),
           Tables.class,
           Cart.class,

@@ -65,6 +65,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state follows what PostgreSQL has committed, whatever Narayana reports. */
 @Tag("processes")
+@Tag("gate")
 class FailedCommitsTest {
 
   private static volatile boolean away;

@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -90,9 +91,7 @@ class LookupLimitsTest {
   }
 
   private void passivateAndSkip(int minutes) {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> node.supervisor().countPassivatedChildren() == 2);
+    await().atMost(SOON).until(() -> node.supervisor().countPassivatedChildren() == 2);
     DeliveryControl.probe(node.supervisor())
         .orElseThrow()
         .useClock(Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes)));

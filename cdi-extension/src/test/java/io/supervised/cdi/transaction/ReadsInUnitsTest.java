@@ -1,5 +1,6 @@
 package io.supervised.cdi.transaction;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -26,7 +27,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** Lookups, queries and durable events in units of work, on a lenient and a strict node of one cluster. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:units")
 class ReadsInUnitsTest {
 
@@ -145,7 +146,7 @@ class ReadsInUnitsTest {
     int port = TestPorts.draw();
     lenient = start(port, false);
     strict = start(port, true);
-    await().atMost(Duration.ofMinutes(1)).until(strict.supervisor()::isBalanced);
+    await().atMost(SOON).until(strict.supervisor()::isBalanced);
   }
 
   private static Application start(int port, boolean refuses) {
@@ -219,7 +220,7 @@ class ReadsInUnitsTest {
     assertThat(vaults.query().ids()).containsExactly(id);
     assertThat(vaults.ifExists("absent coordinator")).isEmpty();
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(SOON)
         .untilAsserted(() -> assertThat(strict.supervisor().children())
             .noneMatch(child -> child.name().contains("absent")));
     assertThat(OBSERVED).noneMatch(event -> event.contains("absent"));
@@ -339,7 +340,7 @@ class ReadsInUnitsTest {
       accounts.get(id).add(1);
     });
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(SOON)
         .untilAsserted(
             () -> assertThat(OBSERVED).containsExactly("by the coordinator", "by a participant"));
   }

@@ -1,6 +1,6 @@
 package io.supervised.cdi.transaction;
 
-import static io.supervised.cdi.Patience.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Units of work neither starve nor wait for themselves. No deadline ends a wait here. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:units")
 class UnitProgressTest {
 

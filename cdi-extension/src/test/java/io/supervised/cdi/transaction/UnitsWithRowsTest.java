@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Units of work on a database store: with the rows of Narayana's transactions, and in the hands of an operator. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:units")
 class UnitsWithRowsTest {
   private static final TestDatabase DATABASE = new TestDatabase();

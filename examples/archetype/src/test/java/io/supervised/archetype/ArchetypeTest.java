@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.launcher.LaunchedProcess;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,9 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Generates a project outside the checkout, and follows its README. The logs remain in {@code target}. */
 @Tag("servers")
+@Tag("deployments")
 class ArchetypeTest {
 
-  private static final Duration START = Duration.ofMinutes(5);
+  private static final Duration START = TimeFactor.minutes(5);
 
   /** Below the ephemeral ports, of which a connection could take one before the server binds it. */
   private static final int HTTP_PORTS = 8_100;

@@ -1,6 +1,6 @@
 package io.supervised.examples.quickstart;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,7 +62,10 @@ class QuickStartTest {
         .containsPattern("the children +2,760 +8,280 +38,640")
         .doesNotContain("\u001b");
     Path details = temporary.resolve("logs/quick-start.log");
-    assertThat(output().replace(details.toString(), "").lines())
+    assertThat(output()
+            .replace(details.toString(), "")
+            .replaceFirst("\\RSUPV00915.*\\R", "")
+            .lines())
         .hasSizeLessThan(SCREEN_ROWS)
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(SCREEN_COLUMNS));
     assertThat(details).content().contains("saw NodeDown after", "Moved to dee: ", "file-23.txt");
@@ -72,11 +75,11 @@ class QuickStartTest {
   @Test
   void the_nodes_end_when_their_launcher_is_killed() throws Exception {
     LaunchedProcess launcher = launch(temporary.resolve("texts"), 1000);
-    await().atMost(60, SECONDS).until(() -> nodesOf(launcher.pid()).size() == 3);
+    await().atMost(SOON).until(() -> nodesOf(launcher.pid()).size() == 3);
 
     launcher.kill();
 
-    await().atMost(60, SECONDS).until(() -> nodesOf(launcher.pid()).isEmpty());
+    await().atMost(SOON).until(() -> nodesOf(launcher.pid()).isEmpty());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.supervised.examples.tasks;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,12 +102,12 @@ class TaskFailoverTest {
     cluster.node(0).supervisor().entities(Parcel.class).get(1).ship("London");
     TestNode host = cluster.nodeOf("labelJob/1");
     TestNode survivor = cluster.another(host);
-    assertThat(host.get(HeldCarrier.class).keys.poll(30, SECONDS)).isEqualTo("1");
+    assertThat(host.get(HeldCarrier.class).keys.poll(SOON.toSeconds(), SECONDS)).isEqualTo("1");
 
     host.kill();
     HeldCarrier carrier = survivor.get(HeldCarrier.class);
     Parcel parcel = survivor.supervisor().entities(Parcel.class).get(1);
-    assertThat(carrier.keys.poll(30, SECONDS)).isEqualTo("1");
+    assertThat(carrier.keys.poll(SOON.toSeconds(), SECONDS)).isEqualTo("1");
     assertThat(parcel.progress().status()).isEqualTo(Parcel.Status.WAITING);
 
     carrier.answer.countDown();
@@ -129,12 +130,12 @@ class TaskFailoverTest {
         .child("tea")
         .watch(Poll::result)
         .subscribe(new Browser(browser, stream));
-    assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result(1, 0));
+    assertThat(browser.poll(SOON.toSeconds(), SECONDS)).isEqualTo(new Poll.Result(1, 0));
 
     host.kill();
     cluster.elapse(Duration.ofMinutes(1)); // lets the failover end
     survivor.supervisor().entities(Poll.class).get("tea").vote("2", true);
-    assertThat(browser.poll(30, SECONDS)).isEqualTo(new Poll.Result(2, 0));
+    assertThat(browser.poll(SOON.toSeconds(), SECONDS)).isEqualTo(new Poll.Result(2, 0));
     assertThat(stream).isNotDone();
   }
 

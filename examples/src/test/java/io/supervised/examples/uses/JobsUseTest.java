@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 @SupervisedCluster(
     discovery = false,
-    beans = {Jobs.class, JobWorker.class},
-    settings = "supervised.call.deadline=1m")
+    beans = {Jobs.class, JobWorker.class})
 class JobsUseTest {
 
   private static final int MANY = 40;

@@ -1,5 +1,6 @@
 package io.supervised.examples.uses;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.supervised.Supervisor;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class SessionUseTest {
     host.kill();
     Supervisor other = cluster.another(host).supervisor();
     assertThat(other.child(Session.class, "session-ada").proxy().get("cart")).contains("tea");
-    await().atMost(Duration.ofMinutes(1)).until(() -> other.find("session-ada").isEmpty());
+    await().atMost(SOON).until(() -> other.find("session-ada").isEmpty());
     assertThat(other.child(Session.class, "session-ada").proxy().get("cart")).isEmpty();
   }
 }

@@ -182,7 +182,8 @@ public final class Launcher {
 
   private LaunchedProcess launchJvm(Class<?> mainClass, String path, List<String> firstOptions) {
     builder.environment().put("CLASSPATH", path); // keeps the command line readable
-    return launch(JAVA, firstOptions, options, mainClass.getName(), words);
+    String factor = "-D" + TimeFactor.KEY + "=" + TimeFactor.VALUE;
+    return launch(JAVA, factor, firstOptions, options, mainClass.getName(), words);
   }
 
   private LaunchedProcess launch(Object... command) {

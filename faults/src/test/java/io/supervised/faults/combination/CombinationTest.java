@@ -66,11 +66,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs a bank with a random subset of features, disturbances and low thresholds for each seed. A seed fixes these
  * choices, but not the order in which the threads run. {@code docs/internals/testing.md} lists the options.
  */
-@Tag("nodes")
+@Tag("combination")
 class CombinationTest {
 
-  /** They have every feature, backups of directories and of memory, a rollout on H2, and a kill on PostgreSQL. */
-  private static final String FIXED_SEEDS = "206,1251,2650,14808,830409";
+  /** They have every set-up and feature, backups of directories and of memory, a rollout on H2, and a kill on PostgreSQL. */
+  private static final String FIXED_SEEDS = "2-5,7,206,1251,2650,14808,830409";
 
   private static final String SEEDS = System.getProperty("combination.seeds", FIXED_SEEDS);
   private static final Duration LONG_RUN =
@@ -135,7 +135,10 @@ class CombinationTest {
 
   @TestFactory
   Stream<DynamicTest> the_bank_keeps_its_invariants() {
-    return (LONG_RUN.isZero() ? listedSeeds() : newSeeds())
+    assertThat(listed(FIXED_SEEDS).map(seed -> seed % Plan.SET_UPS).distinct())
+        .as("the set-ups of the fixed seeds")
+        .hasSize(Plan.SET_UPS);
+    return (LONG_RUN.isZero() ? listed(SEEDS) : newSeeds())
         .map(seed -> dynamicTest("seed " + seed, () -> run(seed)));
   }
 
@@ -147,8 +150,8 @@ class CombinationTest {
     }
   }
 
-  private static Stream<Long> listedSeeds() {
-    return Stream.of(SEEDS.split(",", -1))
+  private static Stream<Long> listed(String seeds) {
+    return Stream.of(seeds.split(",", -1))
         .map(range -> range.split("-", -1))
         .flatMap(ends -> LongStream.rangeClosed(
                 Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]))

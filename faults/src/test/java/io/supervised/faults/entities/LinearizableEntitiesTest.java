@@ -3,6 +3,7 @@ package io.supervised.faults.entities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.faults.app.AppCluster;
 import io.supervised.faults.app.AppProcess;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short history of three processes, of which one is drained, one shuts down and one is killed. */
 @Tag("processes")
+@Tag("gate")
 @Tag("proves:linearizable")
 @EnabledOnOs(OS.LINUX)
 class LinearizableEntitiesTest {
@@ -42,6 +44,8 @@ class LinearizableEntitiesTest {
         "3",
         "supervised.node.start-timeout",
         "5m",
+        "supervised.lease.duration",
+        TestTimeouts.LEASE.toString(),
         "supervised.segments",
         "16",
         "supervised.call.deadline",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class RealNetworkTest {
 
   private static final int NODES = 3;
   private static final Duration FAR = Duration.ofMillis(100);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = TimeFactor.seconds(60);
 
   private final List<LaunchedProcess> processes = new ArrayList<>();
 

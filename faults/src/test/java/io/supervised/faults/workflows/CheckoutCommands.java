@@ -4,6 +4,7 @@ import io.supervised.Entities;
 import io.supervised.SupervisedException;
 import io.supervised.faults.app.AppCommands;
 import io.supervised.faults.workflows.Checkout.Fate;
+import io.supervised.launcher.TimeFactor;
 import io.supervised.workflow.WorkflowRun;
 import io.supervised.workflow.Workflows;
 import jakarta.inject.Inject;
@@ -54,7 +55,7 @@ class CheckoutCommands implements AppCommands {
         .pollDelay(Duration.ZERO)
         .dontCatchUncaughtExceptions()
         .ignoreExceptionsInstanceOf(SupervisedException.class)
-        .atMost(Duration.ofMinutes(5))
+        .atMost(TimeFactor.minutes(5))
         .until(
             () -> perform(verb, number),
             answer -> !answer.equals("RUNNING") && !answer.equals("STUCK"));

@@ -1,6 +1,7 @@
 package io.supervised.engine.admin;
 
 import static io.supervised.engine.admin.ShopCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -140,7 +141,7 @@ class StatusTest {
     int newer = FormatGate.CURRENT + 1;
     LogCapture log = new LogCapture();
     try (TestNodes nodes = new TestNodes("format-status-test")) {
-      OwnershipOptions usual = OwnershipOptions.defaults();
+      OwnershipOptions usual = LONG_LEASE;
       OwnershipOptions next = new OwnershipOptions(
           usual.lease(),
           usual.quorum(),

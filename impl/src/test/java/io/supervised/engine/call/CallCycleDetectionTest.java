@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:cycles")
 @Tag("nodes")
+@Tag("gate")
 class CallCycleDetectionTest {
 
   private final TestNodes nodes = new TestNodes("cycles-test");

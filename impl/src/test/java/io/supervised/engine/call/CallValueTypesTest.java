@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:same-call")
 @Tag("nodes")
+@Tag("gate")
 class CallValueTypesTest {
 
   private final TwoNodes nodes = new TwoNodes(

@@ -67,6 +67,7 @@ class CallsUnderRestartTest {
   }
 
   @Test
+  @Tag("gate")
   void calls_from_a_leaving_node_complete_and_run_at_most_once_and_in_order() {
     StreamingCaller leaving = streamFrom("a");
     StreamingCaller staying = streamFrom("b");

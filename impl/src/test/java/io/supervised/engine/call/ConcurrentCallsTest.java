@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 /** Calls that wait for each other, and so complete only if they run concurrently. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("nodes")
+@Tag("gate")
 class ConcurrentCallsTest {
 
   private final TwoNodes two = new TwoNodes(

@@ -40,6 +40,7 @@ import org.opentest4j.TestAbortedException;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:same-call")
 @Tag("nodes")
+@Tag("gate")
 class LocationTransparencyTest {
 
   private static final CallOptions SMALL =

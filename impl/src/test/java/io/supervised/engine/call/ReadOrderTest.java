@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @Tag("nodes")
+@Tag("gate")
 class ReadOrderTest {
   private final Semaphore gate = new Semaphore(0);
   private volatile LiveChild running;

@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -70,6 +71,7 @@ class FailureIsolationTest {
         Optional.of(Duration.ofMillis(300)), Optional.of(Duration.ofMillis(600)));
     ClusterSupervisor made = new ClusterSupervisor(
         Configuration.defaults()
+            .with(LONG_LEASE)
             .in(nodes.options())
             .with(new SupervisionOptions(
                 RestartBackoff.DEFAULT,

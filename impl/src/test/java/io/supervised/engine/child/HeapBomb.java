@@ -1,6 +1,5 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 
 import io.supervised.ChildContext;
@@ -10,7 +9,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,7 @@ class HeapBomb {
     ClusterOptions options = new ClusterOptions(
         "heap-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START);
     ClusterSupervisor node = new ClusterSupervisor(
-        Configuration.defaults().in(options).with(LONG_DEADLINE).named(name),
+        TestNodes.configuration(options).named(name),
         List.of(BEAN),
         SupervisorListener.NONE,
         HeapBomb.class.getClassLoader());

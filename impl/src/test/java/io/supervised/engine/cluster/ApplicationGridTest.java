@@ -101,6 +101,7 @@ class ApplicationGridTest {
   }
 
   @Test
+  @Tag("gate")
   void the_last_node_leaves_nothing_behind_and_the_next_cluster_starts_empty() {
     ClusterSupervisor a = start("a", grids.get(0));
     a.startChild(ChildSpec.of(Named.class).named("later").build());

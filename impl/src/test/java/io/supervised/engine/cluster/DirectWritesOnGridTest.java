@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("nodes")
+@Tag("gate")
 class DirectWritesOnGridTest {
   private final List<NodePorts> endpoints = FreeEndpoints.draw(3);
   private final List<TestGrid> grids = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +11,7 @@ import io.supervised.engine.FaultInjection;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.DnsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.TestSecrets;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
@@ -18,7 +19,6 @@ import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -75,8 +75,8 @@ class DnsClusterTest {
             64,
             false,
             TestTimeouts.START)
-        .with(SharedSecret.of("known-to-these-pods", CLUSTER, Clock.systemUTC()));
-    OwnershipOptions usual = OwnershipOptions.defaults();
+        .with(TestSecrets.USUAL);
+    OwnershipOptions usual = LONG_LEASE;
     Configuration configuration = Configuration.defaults()
         .in(options)
         .with(new OwnershipOptions(
@@ -114,6 +114,7 @@ class DnsClusterTest {
   }
 
   @Test
+  @Tag("gate")
   void pods_that_start_together_are_one_cluster_and_one_that_comes_back_elsewhere_joins_it() {
     List<ClusterSupervisor> pods =
         IntStream.of(1, 2, 3).mapToObj(number -> pod(number, 2)).toList();

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,18 +14,14 @@ import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.tls.SharedSecret;
-import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.cluster.tls.TestSecrets;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -40,10 +37,6 @@ class ElasticMembershipTest {
   private static final String CLUSTER = "elastic-test";
   private static final List<String> NAMES =
       IntStream.range(0, 12).mapToObj(number -> "c-" + number).toList();
-
-  /** Two members need each other for every renewal, and these tests allow no call to fail while other tests saturate the machine. */
-  private static final OwnershipOptions LONG_LEASE = new OwnershipOptions(
-      Duration.ofSeconds(8), OptionalInt.empty(), true, false, Optional.empty());
 
   private final TestNodes nodes = new TestNodes(CLUSTER);
   private final List<NodePorts> places = FreeEndpoints.draw(4);
@@ -84,6 +77,7 @@ class ElasticMembershipTest {
   }
 
   @Test
+  @Tag("gate")
   void nodes_discover_each_other_in_the_database_outlast_its_outage_and_shrink_to_one() {
     ClusterSupervisor a = registering(0, TestTimeouts.START);
     increment(a);
@@ -131,7 +125,7 @@ class ElasticMembershipTest {
                 16,
                 false,
                 TestTimeouts.START)
-            .with(SharedSecret.of("known-to-these-hosts", CLUSTER, Clock.systemUTC())));
+            .with(TestSecrets.USUAL));
   }
 
   private ClusterSupervisor registering(int number, Duration timeout) {

@@ -10,12 +10,11 @@ import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.TestSecrets;
 import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -54,8 +53,7 @@ class GridSuspicionTest {
   }
 
   private GroupChannel channel(NodePorts endpoint, String name) throws Exception {
-    NodeSocketFactory sockets = TlsSocketFactory.of(
-        SharedSecret.of("known-to-both-of-them", CLUSTER, Clock.systemUTC()), name);
+    NodeSocketFactory sockets = TlsSocketFactory.of(TestSecrets.USUAL, name);
     return new GroupChannel(
         JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints, false),
         name,

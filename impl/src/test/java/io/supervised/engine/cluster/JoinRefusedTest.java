@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -111,7 +112,7 @@ class JoinRefusedTest {
 
   @Test
   void a_peer_below_the_format_level_of_the_cluster_is_refused() {
-    OwnershipOptions usual = OwnershipOptions.defaults();
+    OwnershipOptions usual = LONG_LEASE;
     Configuration older = nodes
         .configuration()
         .with(new OwnershipOptions(

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Probes and isolation on two real data grids. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:broken-link")
 class LinkProbeTest {
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 class MergeWaitsTest {
 
   private static final int SENT = 2_000_000;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each segment has one owner, so the first node owns only some of the entries. */
 @Tag("nodes")
+@Tag("gate")
 class PartitionedCacheMapTest {
 
   private static final List<String> CHILDREN =

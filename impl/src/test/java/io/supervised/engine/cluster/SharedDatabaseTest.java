@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,7 +14,7 @@ import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.TestSecrets;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.problem.Problem;
@@ -56,6 +57,7 @@ class SharedDatabaseTest {
   }
 
   @Test
+  @Tag("gate")
   void a_node_on_a_copy_of_the_store_is_refused_before_it_imports_anything() throws SQLException {
     ClusterSupervisor first = start("first", storing(production));
     StoredCounter.add(first, "c-1", 1);
@@ -102,6 +104,7 @@ class SharedDatabaseTest {
   }
 
   @Test
+  @Tag("gate")
   void a_node_with_another_tie_breaker_is_refused() {
     start("member", arbitrated(production));
 
@@ -149,14 +152,14 @@ class SharedDatabaseTest {
     return nodes
         .configuration()
         .in(new ClusterOptions(CLUSTER, discovery, 16, true, TestTimeouts.START)
-            .with(SharedSecret.of("the-same-in-all-environments", CLUSTER, Clock.systemUTC())));
+            .with(TestSecrets.USUAL));
   }
 
   private Configuration arbitrated(TestDatabase database) {
     return nodes
         .configuration()
         .with(new OwnershipOptions(
-            OwnershipOptions.defaults().lease(),
+            LONG_LEASE.lease(),
             OptionalInt.empty(),
             true,
             false,

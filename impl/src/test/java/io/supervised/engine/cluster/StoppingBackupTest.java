@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 class StoppingBackupTest {
 
   /** A cache refuses writes for a moment before the other nodes learn that it stops. */

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -8,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.Launcher;
 import java.io.IOException;
@@ -55,10 +54,8 @@ class SystemLocaleTest {
 
     private static ClusterSupervisor start(String name, int port) {
       ClusterSupervisor node = new ClusterSupervisor(
-          Configuration.defaults()
-              .in(new ClusterOptions(
+          TestNodes.configuration(new ClusterOptions(
                   "language-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START))
-              .with(LONG_DEADLINE)
               .named(name),
           List.of(),
           SupervisorListener.NONE,

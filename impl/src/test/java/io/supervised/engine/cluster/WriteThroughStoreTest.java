@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 class WriteThroughStoreTest {
 
   private static final byte[] ENTRY = TestEntries.state(1, 1, new byte[] {1});

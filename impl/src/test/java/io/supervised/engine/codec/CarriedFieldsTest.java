@@ -1,5 +1,6 @@
 package io.supervised.engine.codec;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.child.state.Release;
 import io.supervised.engine.codec.snapshot.Snapshot;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -109,7 +109,7 @@ class CarriedFieldsTest {
     old.bean.home = received("0150");
     assertThat(old.codec.carried().isActive()).isTrue();
     old.bean.home = null;
-    await().atMost(Duration.ofMinutes(1)).until(() -> {
+    await().atMost(SOON).until(() -> {
       System.gc();
       return !old.codec.carried().isActive();
     });

@@ -1,6 +1,5 @@
 package io.supervised.engine.codec;
 
-import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.testing.TestTimeouts.START;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,8 +14,8 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.Launcher;
 import java.io.ByteArrayInputStream;
@@ -124,10 +123,8 @@ class JvmSerialFilterTest {
     private static ClusterSupervisor start(String name, int port) {
       InstanceFactory factory = self -> InstanceFactory.of(() -> new Shop(self)).create(self);
       ClusterSupervisor node = new ClusterSupervisor(
-          Configuration.defaults()
-              .in(new ClusterOptions(
+          TestNodes.configuration(new ClusterOptions(
                   "forbidding-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START))
-              .with(LONG_DEADLINE)
               .named(name),
           List.of(new SupervisedBean("shop", Shop.class, 1, false, false, factory)),
           SupervisorListener.NONE,

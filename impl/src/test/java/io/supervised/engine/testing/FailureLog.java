@@ -28,7 +28,7 @@ public final class FailureLog implements BeforeAllCallback, TestWatcher, AfterAl
   private static final Namespace NAMESPACE = Namespace.create(FailureLog.class);
 
   /** Surefire redirects {@code System.err}, but passes this stream on to the console. */
-  private static final PrintStream CONSOLE =
+  static final PrintStream CONSOLE =
       new PrintStream(new FileOutputStream(FileDescriptor.err), true);
 
   @Override

@@ -1,6 +1,5 @@
 package io.supervised.engine.testing;
 
-import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 
 import io.supervised.ChildContext;
@@ -11,16 +10,12 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,10 +23,6 @@ import java.util.stream.Stream;
 public final class RecordingProcess {
 
   public static final int LEDGERS = 12;
-
-  /** A lease that survives a brief stall of the machine. A kill is still detected, because connections are refused. */
-  private static final OwnershipOptions OWNERSHIP = new OwnershipOptions(
-      Duration.ofSeconds(10), OptionalInt.empty(), true, false, Optional.empty());
 
   private RecordingProcess() {}
 
@@ -59,11 +50,8 @@ public final class RecordingProcess {
   }
 
   private static Configuration configuration(String node, int port) {
-    return Configuration.defaults()
-        .in(new ClusterOptions(
+    return TestNodes.configuration(new ClusterOptions(
             "kill-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START))
-        .with(LONG_DEADLINE)
-        .with(OWNERSHIP)
         .named(node);
   }
 

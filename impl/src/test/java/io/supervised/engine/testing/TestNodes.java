@@ -1,6 +1,7 @@
 package io.supervised.engine.testing;
 
 import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 
 import io.supervised.ClusterNode;
@@ -72,9 +73,9 @@ public final class TestNodes implements AutoCloseable {
         new ClusterOptions(cluster, new LocalDiscovery(port, TestPorts.NODES), 64, false, START);
   }
 
-  /** A configuration for that cluster, with a deadline that calls and operations meet on any machine. */
-  private static Configuration configuration(ClusterOptions cluster) {
-    return Configuration.defaults().in(cluster).with(LONG_DEADLINE);
+  /** A configuration for that cluster, with a deadline and a lease that suffice on a busy machine. */
+  public static Configuration configuration(ClusterOptions cluster) {
+    return Configuration.defaults().in(cluster).with(LONG_DEADLINE).with(LONG_LEASE);
   }
 
   /** The configuration of a node of this cluster. */

@@ -1,5 +1,6 @@
 package io.supervised.engine.testing;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
@@ -50,6 +51,7 @@ public final class TwoNodes implements AutoCloseable {
     ClusterSupervisor[] itself = new ClusterSupervisor[1];
     itself[0] = TestNodes.node(
         Configuration.defaults()
+            .with(LONG_LEASE)
             .in(nodes.options())
             .with(calls)
             .with(Map.of("orders", Optional.of(Duration.ofSeconds(3))))

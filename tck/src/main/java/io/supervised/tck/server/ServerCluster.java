@@ -1,7 +1,7 @@
 package io.supervised.tck.server;
 
 import io.supervised.faults.Folders;
-import io.supervised.tck.Eventually;
+import io.supervised.launcher.TimeFactor;
 import io.supervised.tck.TckCluster;
 import io.supervised.tck.server.kind.Servers;
 import java.io.IOException;
@@ -123,9 +123,11 @@ public final class ServerCluster implements TckCluster {
         "supervised.transport.port",
         Integer.toString(ports.transport()),
         "supervised.call.deadline",
-        "PT1M", // the machine may be busy with other things
+        TimeFactor.minutes(1).toString(),
         "supervised.node.start-timeout",
-        (long) (30 * Eventually.multiplier()) + "s",
+        TimeFactor.seconds(90).toString(),
+        "supervised.lease.duration",
+        TimeFactor.seconds(10).toString(), // a full collection of a server can outlast the default
         "supervised.bean.configured.instances",
         "2"));
     if (!kind.limits().containsKey(Check.TELEMETRY)) {

@@ -2,7 +2,7 @@ package io.supervised.tck.server;
 
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
-import io.supervised.tck.Eventually;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 /** The process of a node: a script, and the JVM that it started. */
 final class ServerProcess {
 
-  private static final Duration LIMIT = Duration.ofSeconds((long) (60 * Eventually.multiplier()));
+  private static final Duration LIMIT = TimeFactor.minutes(3);
 
   /** For short runs, of two servers at once: compiling well takes longer than it saves. */
   private static final String JVM =

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param ids of the promises, in the order of the page
  * @param tests the classes that name each id, whether there is such a promise or not
  */
-record Promises(String page, Set<String> ids, SortedMap<String, SortedSet<String>> tests) {
+public record Promises(String page, Set<String> ids, SortedMap<String, SortedSet<String>> tests) {
 
   private static final Path PAGE =
       Documents.ROOT.resolve(Path.of("docs", "reference", "guarantees.md"));
@@ -31,7 +31,7 @@ record Promises(String page, Set<String> ids, SortedMap<String, SortedSet<String
   private static final String BEGIN = "<!-- tests: begin -->\n";
   private static final String END = "<!-- tests: end -->\n";
 
-  static Promises read() throws IOException {
+  public static Promises read() throws IOException {
     String page = Files.readString(PAGE);
     Set<String> ids = new LinkedHashSet<>();
     ROW.matcher(page.substring(0, page.indexOf(BEGIN)))

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The sources of all modules. */
-final class Sources {
+public final class Sources {
 
   private Sources() {}
 
-  static List<Path> all() throws IOException {
+  public static List<Path> all() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (Path folder : folders(Documents.ROOT)) {
       try (Stream<Path> files = Files.walk(folder)) {

@@ -19,11 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** WildFly, Open Liberty and Quarkus in one cluster. Takes minutes, so it runs only with {@code -Dsupervised.tck.mixed=true}. */
 @Tag("servers")
+@Tag("deployments")
 @EnabledIfSystemProperty(named = "supervised.tck.mixed", matches = "true")
-@EnabledIfSystemProperty(
-    named = "supervised.tck.maven",
-    matches = ".+",
-    disabledReason = "needs the packaged jars")
 class MixedClusterTest {
 
   private static final int CHILDREN = 1_000;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * minutes, so it runs only with {@code -Dreleases=true}.
  */
 @Tag("servers")
+@Tag("deployments")
 @EnabledIfSystemProperty(named = "releases", matches = "true")
 @EnabledIfSystemProperty(named = "supervised.tck.servers", matches = "all|.*wildfly.*")
 class ReleasesUnderLoadTest {

@@ -12,7 +12,6 @@ import io.supervised.tck.application.Diary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -35,15 +34,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("servers")
+@Tag("gate")
 @SuppressWarnings("NullAway.Init") // each test continues with the nodes of the one before
 class ServerTest {
 
   private static final int REDEPLOYS = Integer.getInteger("supervised.tck.redeploys", 5);
   private static final int RESTARTS = Integer.getInteger("supervised.tck.restarts", 2);
-
-  /** On a busy machine, a full collection of a server can outlast the default lease. */
-  private static final Map<String, String> SETTINGS =
-      Map.of("supervised.lease.duration", (long) (3000 * Eventually.multiplier()) + "ms");
 
   @Parameter
   Server server;
@@ -78,8 +74,8 @@ class ServerTest {
   @Proves("servers: two servers that start together are one cluster, each child runs once, and"
       + " observers hear of both")
   void two_nodes_form_a_cluster() {
-    a = cluster.begin("a", server, SETTINGS);
-    b = cluster.begin("b", server, SETTINGS);
+    a = cluster.begin("a");
+    b = cluster.begin("b");
     awaitFirstStart(a, b);
     Eventually.settled(a, b);
     Eventually.holds(() -> assertThat(a.heard()).contains("up a", "up b"));
@@ -333,6 +329,7 @@ class ServerTest {
   @Order(19)
   @Shows(Check.TWO_APPLICATIONS)
   @Proves("servers: two applications in one server are two independent members")
+  @Tag("restarts")
   void a_second_application_has_a_cluster_of_its_own() throws IOException {
     assertIsAClusterOfItsOwn("other", cluster.archives().war("other"));
   }
@@ -341,6 +338,7 @@ class ServerTest {
   @Order(20)
   @Shows(Check.EAR)
   @Proves("servers: an EAR has the library in its lib folder")
+  @Tag("restarts")
   void an_ear_has_the_library_in_its_lib_folder() throws IOException {
     assertIsAClusterOfItsOwn("packed", cluster.archives().ear("packed"));
   }
@@ -372,6 +370,7 @@ class ServerTest {
   @Proves(
       "servers: an undeployed application leaves nothing behind, and rejoins when it is deployed"
           + " again")
+  @Tag("restarts")
   void an_application_comes_and_goes_without_a_trace() throws IOException {
     Path war = cluster.archives().war("tck");
     long ports = Ports.open(cluster.transportPort());
@@ -419,6 +418,7 @@ class ServerTest {
   @Proves(
       "servers: servers that are asked to end, one after the other, leave in order: no call fails"
           + " and no child is given up, also of those that need session beans and a database")
+  @Tag("restarts")
   void no_call_fails_while_servers_restart_in_turn() throws IOException {
     long calls = new RollingRestart(server, cluster.transportPort(), a, b).calls(RESTARTS);
     results.detail(Check.TERMINATE, RESTARTS + " restarts, " + calls + " calls");
@@ -427,6 +427,7 @@ class ServerTest {
   @Test
   @Order(23)
   @Shows(Check.LIFETIME)
+  @Tag("restarts")
   void children_run_only_while_their_module_does() throws IOException {
     Lifetimes.assertNoFailure(List.of(a, b));
     Lifetimes.assertRejoined(a, "module");
@@ -449,6 +450,7 @@ class ServerTest {
   @Order(25)
   @Shows(Check.SERVER_WIDE)
   @Proves("servers: the all-in-one jar can be put where all applications of a server see it")
+  @Tag("restarts")
   void one_jar_serves_all_applications() throws IOException {
     cluster.close();
     cluster =

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.launcher.TimeFactor;
 import io.supervised.tck.Eventually;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,7 @@ record ShopClient(int port, String user) {
   static final String PASSWORD = "test-password";
 
   /** Longer than any call. */
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = TimeFactor.seconds(90);
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -2,6 +2,7 @@ package io.supervised.tck.upgrade;
 
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.LaunchedProcess;
 import io.supervised.launcher.Launcher;
 import java.io.IOException;
@@ -33,8 +34,9 @@ final class BuildProcess implements AutoCloseable {
             "-Dsupervised.transport.port=" + site.port(),
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,
             // the machine may be busy with other things
-            "-Dsupervised.call.deadline=PT1M",
-            "-Dsupervised.node.start-timeout=PT2M",
+            "-Dsupervised.call.deadline=" + TestTimeouts.SOON,
+            "-Dsupervised.lease.duration=" + TestTimeouts.LEASE,
+            "-Dsupervised.node.start-timeout=" + TestTimeouts.START,
             "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
             List.of(options))
         .classPath(classPath)
@@ -48,6 +50,7 @@ final class BuildProcess implements AutoCloseable {
     return new String[] {
       "-D" + Database.URL + "=" + server.url(),
       "-Dsupervised.transport.data-source=" + Database.NAME,
+      "-Dsupervised.transport.outage-tolerance=" + TestTimeouts.LEASE.multipliedBy(3),
       "-Dsupervised.transport.bind-address=" + address,
       "-Dsupervised.transport.secret=only-for-the-upgrade-test",
       "-Dsupervised.store.data-source=" + Database.NAME,

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +40,7 @@ class ProductionUpgradeTest {
 
   private static final int NODES = 3;
   private static final int RESTARTS = Integer.getInteger("restarts", NODES);
-  private static final Duration SOON = Duration.ofMinutes(2);
+  private static final Duration SOON = TimeFactor.minutes(2);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path logs;
@@ -103,7 +105,8 @@ class ProductionUpgradeTest {
             Stream.of(BuildProcess.production(server, "127.0.0." + ++hosts)),
             Stream.of(
                 "-D" + StartObserver.ENABLED + "=true",
-                "-Dsupervised.call.deadline=" + System.getProperty("upgrade.deadline", "PT1M")))
+                "-Dsupervised.call.deadline="
+                    + System.getProperty("upgrade.deadline", TestTimeouts.SOON.toString())))
         .toArray(String[]::new);
   }
 

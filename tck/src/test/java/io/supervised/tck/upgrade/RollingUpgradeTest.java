@@ -11,6 +11,7 @@ import io.supervised.engine.base.version.BuildVersion;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.DatabaseKind;
+import io.supervised.launcher.TimeFactor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,7 +45,7 @@ class RollingUpgradeTest {
 
   private static final String TOKEN = "only-for-the-upgrade-test";
   private static final int OUTDATED_LEVEL = FormatGate.BASELINE - 1;
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = TimeFactor.seconds(60);
   private static final List<String> CHILDREN =
       IntStream.range(0, 20).mapToObj(number -> "tally-" + number).toList();
 
@@ -66,6 +67,7 @@ class RollingUpgradeTest {
   }
 
   @Test
+  @Tag("gate")
   void nodes_are_replaced_one_after_the_other_and_nothing_is_lost() throws IOException {
     BuildProcess first = previous("first");
     start(CHILDREN, first);

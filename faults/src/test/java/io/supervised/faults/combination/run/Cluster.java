@@ -9,6 +9,7 @@ import io.supervised.engine.testing.TestPorts;
 import io.supervised.faults.combination.bank.Account;
 import io.supervised.faults.combination.bank.Bank;
 import io.supervised.faults.combination.bank.Witness;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ public final class Cluster implements AutoCloseable {
     settings.put("supervised.admin.port", Integer.toString(ADMIN_PORT));
     settings.put("supervised.admin.token", BackupCluster.TOKEN);
     settings.put("supervised.call.deadline", Timing.DEADLINE.toString());
-    settings.put("supervised.lease.duration", "6s");
+    settings.put("supervised.lease.duration", TimeFactor.seconds(6).toString());
     settings.put("supervised.shutdown.drain-timeout", Timing.PATIENCE.toString());
     settings.put("supervised.node.child-stop-timeout", Timing.PATIENCE.toString());
     settings.put("supervised.restart.backoff-max", "500ms");

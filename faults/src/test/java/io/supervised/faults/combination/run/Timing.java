@@ -1,5 +1,6 @@
 package io.supervised.faults.combination.run;
 
+import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -7,7 +8,7 @@ import org.awaitility.core.ConditionFactory;
 /** The time limits of a run. They only end a hang, so they are generous. */
 public final class Timing {
   public static final Duration DEADLINE =
-      Duration.ofSeconds(Long.getLong("combination.deadline", 60));
+      TimeFactor.seconds(Long.getLong("combination.deadline", 60));
   static final Duration PATIENCE = DEADLINE.multipliedBy(3);
 
   private Timing() {}

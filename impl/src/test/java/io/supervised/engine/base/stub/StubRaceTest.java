@@ -1,5 +1,6 @@
 package io.supervised.engine.base.stub;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,7 +85,7 @@ class StubRaceTest {
       }
       missed.incrementAndGet();
       try {
-        all.await(30, SECONDS);
+        all.await(SOON.toSeconds(), SECONDS);
       } catch (Exception e) {
         throw new AssertionError("the threads did not meet", e);
       }

@@ -1,5 +1,6 @@
 package io.supervised.engine.base.thread;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -58,7 +59,7 @@ class LoaderRetentionTest {
       })
   void the_class_loader_is_collected(Class<?> application) throws Exception {
     Undeployed undeployed = run(application);
-    await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(300)).until(() -> {
+    await().atMost(SOON).pollInterval(Duration.ofMillis(300)).until(() -> {
       System.gc();
       return undeployed.loader().refersTo(null);
     });

@@ -1,7 +1,8 @@
 package io.supervised.engine.base.thread;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.testing.SingleWorker;
@@ -45,7 +46,7 @@ class QueuedStagesTest {
     FutureTask<Void> task =
         new FutureTask<>(() -> QueuedStages.excludedFrom(queue(1001, pool)::join));
     pool.execute(task);
-    task.get(1, MINUTES);
+    task.get(SOON.toSeconds(), SECONDS);
     pool.shutdown();
     assertThat(ran).hasSize(1001).doesNotHaveDuplicates();
   }

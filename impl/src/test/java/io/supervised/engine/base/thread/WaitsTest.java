@@ -1,7 +1,9 @@
 package io.supervised.engine.base.thread;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -37,7 +39,7 @@ class WaitsTest {
         () -> Waits.join(CompletableFuture.supplyAsync(Thread::currentThread, pool))
             == Thread.currentThread());
     pool.execute(onSameThread);
-    assertThat(onSameThread.get(1, MINUTES)).isFalse();
+    assertThat(onSameThread.get(SOON.toSeconds(), SECONDS)).isFalse();
     pool.shutdown();
   }
 
@@ -48,7 +50,7 @@ class WaitsTest {
     FutureTask<Throwable> wait = new FutureTask<>(
         () -> catchThrowable(() -> Waits.get(new CompletableFuture<>(), 1, MILLISECONDS)));
     pool.execute(wait);
-    assertThat(wait.get(1, MINUTES)).isInstanceOf(TimeoutException.class);
+    assertThat(wait.get(SOON.toSeconds(), SECONDS)).isInstanceOf(TimeoutException.class);
     pool.shutdown();
   }
 

@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.arbiter;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.core.TieBreakerVote;
@@ -15,7 +16,6 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -90,7 +90,7 @@ final class ConcurrentProposers implements AutoCloseable {
   private <V> List<V> both(Callable<V> one, Callable<V> other) throws Exception {
     List<V> results = new ArrayList<>();
     for (Future<V> running : Stream.of(one, other).map(nodes::submit).toList()) {
-      results.add(running.get(120, TimeUnit.SECONDS));
+      results.add(running.get(2 * SOON.toSeconds(), SECONDS));
     }
     return results;
   }

@@ -24,6 +24,7 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.testing.LogCapture;
+import io.supervised.launcher.TimeFactor;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ class EvenSplitTest {
 
   private static final Duration LEASE = Duration.ofSeconds(2);
   /** Shortly after the lease expires, and before the data grid's 15 s timeout could have ended anything. */
-  private static final Duration AFTER_LEASE_EXPIRY = LEASE.plusSeconds(10);
+  private static final Duration AFTER_LEASE_EXPIRY = LEASE.plus(TimeFactor.seconds(10));
 
   private static final int CHILDREN = 12;
   private static final SupervisedBean CARTS = SupervisedBean.of(

@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster.arbiter;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +13,6 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,8 +150,8 @@ class TieBreakerTableTest {
         CyclicBarrier together = new CyclicBarrier(2);
         Future<Row> one = nodes.submit(() -> makeAndRead(here, together));
         Future<Row> other = nodes.submit(() -> makeAndRead(there, together));
-        assertThat(one.get(60, TimeUnit.SECONDS)).isEqualTo(new Row(0, ""));
-        assertThat(other.get(60, TimeUnit.SECONDS)).isEqualTo(new Row(0, ""));
+        assertThat(one.get(SOON.toSeconds(), SECONDS)).isEqualTo(new Row(0, ""));
+        assertThat(other.get(SOON.toSeconds(), SECONDS)).isEqualTo(new Row(0, ""));
       }
     } finally {
       nodes.shutdownNow();

@@ -118,6 +118,7 @@ class DirectDeliveryTest {
   }
 
   @Test
+  @Tag("gate")
   void repeated_requests_for_a_retransmission_do_not_fill_a_congested_connection() {
     FrameChannel direct = open("/direct", false, this::awaitRelease);
     for (int number = 0; number < 300; number++) {

@@ -66,6 +66,7 @@ class GridTransportTest {
   }
 
   @Test
+  @Tag("gate")
   void a_connection_that_completes_during_the_stop_is_closed() throws Exception {
     channel.raw().connect("grid-transport-test");
     SocketFactory sockets = channel.raw().getProtocolStack().getTransport().getSocketFactory();

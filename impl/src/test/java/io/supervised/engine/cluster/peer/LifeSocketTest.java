@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.TestSecrets;
 import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.NodeId;
@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -137,8 +136,7 @@ class LifeSocketTest {
 
   @Test
   void unidentified_connections_above_the_limit_are_closed() throws IOException {
-    NodeSocketFactory sockets = TlsSocketFactory.of(
-        SharedSecret.of("known-to-nobody-who-calls", "shop", Clock.systemUTC()), "node");
+    NodeSocketFactory sockets = TlsSocketFactory.of(TestSecrets.USUAL, "node");
     Address elsewhere = new Address("elsewhere", 1);
     List<Socket> unidentified = new ArrayList<>();
     LifeSocket full = new LifeSocket(

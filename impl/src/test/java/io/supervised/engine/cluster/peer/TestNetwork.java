@@ -5,6 +5,7 @@ import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Message;
 import io.supervised.engine.core.message.Time;
+import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ final class TestNetwork implements PeerEvents, AutoCloseable {
   static final Duration SHORT = Duration.ofMillis(1_200);
 
   /** A lease with which even an idle connection is kept for the length of a test. */
-  static final Duration LONG = Duration.ofSeconds(90);
+  static final Duration LONG = TimeFactor.seconds(90);
 
   final List<String> events = new CopyOnWriteArrayList<>();
   final List<Message> received = new CopyOnWriteArrayList<>();

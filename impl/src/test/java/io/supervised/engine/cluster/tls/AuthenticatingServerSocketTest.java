@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -21,8 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proves:trust")
 class AuthenticatingServerSocketTest {
 
-  private final NodeSocketFactory sockets = TlsSocketFactory.of(
-      SharedSecret.of("known-to-both-of-them", "shop", Clock.systemUTC()), "node");
+  private final NodeSocketFactory sockets = TlsSocketFactory.of(TestSecrets.USUAL, "node");
   private final List<Socket> open = new ArrayList<>();
   private final ExecutorService node = Executors.newSingleThreadExecutor();
 

@@ -19,7 +19,7 @@ import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +38,13 @@ class CertificateFilesTest {
   @TempDir
   Path folder;
 
-  private TestCertificateAuthority company;
-  private KeyPair keys;
+  /** Shared, because the generation of an RSA key takes seconds. */
+  private static TestCertificateAuthority company;
 
-  @BeforeEach
-  void create_the_authority() throws GeneralSecurityException {
+  private static KeyPair keys;
+
+  @BeforeAll
+  static void create_the_authority() throws GeneralSecurityException {
     company = new TestCertificateAuthority("company");
     keys = TestCertificateAuthority.pair("EC");
   }

@@ -15,7 +15,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -157,10 +156,8 @@ class QueueingStreamsTest {
   }
 
   private Ends connect(boolean tls) throws Exception {
-    NodeSocketFactory sockets = tls
-        ? TlsSocketFactory.of(
-            SharedSecret.of("known-to-both-of-them", "shop", Clock.systemUTC()), "node")
-        : NodeSocketFactory.PLAIN;
+    NodeSocketFactory sockets =
+        tls ? TlsSocketFactory.of(TestSecrets.USUAL, "node") : NodeSocketFactory.PLAIN;
     ServerSocket server = bind(sockets.gridServer());
     Future<Socket> accepted = threads.submit(server::accept);
     Socket client = sockets.gridClient();

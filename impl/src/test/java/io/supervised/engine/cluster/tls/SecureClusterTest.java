@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
+import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +11,6 @@ import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Files;
@@ -19,8 +19,6 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -42,10 +40,6 @@ class SecureClusterTest {
 
   /** Without it, the caller takes the CPU from the nodes that derive their keys. */
   private static final Duration THINK_TIME = Duration.ofMillis(5);
-
-  /** A call fails while its node has no lease, and other tests can stall this JVM for longer than the default lease. */
-  private static final OwnershipOptions LONG_LEASE = new OwnershipOptions(
-      Duration.ofSeconds(10), OptionalInt.empty(), true, false, Optional.empty());
 
   static class Door {
 
@@ -79,7 +73,7 @@ class SecureClusterTest {
   }
 
   private ClusterSupervisor start(String name, String secret) {
-    return start(name, SharedSecret.of(secret, "secure-test", Clock.systemUTC()));
+    return start(name, TestSecrets.of(secret));
   }
 
   private ClusterSupervisor start(String name, Credentials credentials) {
@@ -101,6 +95,7 @@ class SecureClusterTest {
   }
 
   @Test
+  @Tag("gate")
   void nodes_with_the_same_secret_call_each_other_and_fail_over() {
     ClusterSupervisor a = start("a", SECRET);
     ClusterSupervisor b = start("b", SECRET);

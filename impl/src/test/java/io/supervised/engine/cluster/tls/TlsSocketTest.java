@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,9 +18,7 @@ class TlsSocketTest {
 
   private final ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Socket socket = TlsSocketFactory.of(
-          SharedSecret.of("known-to-this-end", "shop", Clock.systemUTC()), "node")
-      .client();
+  private final Socket socket = TlsSocketFactory.of(TestSecrets.USUAL, "node").client();
 
   TlsSocketTest() throws Exception {}
 

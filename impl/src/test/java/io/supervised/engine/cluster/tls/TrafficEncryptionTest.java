@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -84,9 +83,7 @@ class TrafficEncryptionTest {
 
   @Test
   void with_a_secret_the_traffic_is_encrypted() throws Exception {
-    ClusterOptions options = nodes
-        .options()
-        .with(SharedSecret.of("known-to-the-nodes-alone", "traffic-test", Clock.systemUTC()));
+    ClusterOptions options = nodes.options().with(TestSecrets.USUAL);
     assertThat(traffic(options)).hasSizeGreaterThan(CALLS * MARKER.length()).doesNotContain(MARKER);
   }
 

@@ -15,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -46,9 +45,7 @@ class UnauthenticatedConnectionsTest {
   }
 
   private ClusterSupervisor start(String name, RecordingListener recorder) {
-    ClusterOptions options = nodes
-        .options()
-        .with(SharedSecret.of("known-to-the-nodes-alone", "strangers-test", Clock.systemUTC()));
+    ClusterOptions options = nodes.options().with(TestSecrets.USUAL);
     return nodes.start(name, options, recorder);
   }
 

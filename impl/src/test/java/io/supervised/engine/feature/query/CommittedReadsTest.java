@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@link Entities#read}, with the state in the data grid and in the database alone. */
 @Tag("nodes")
+@Tag("gate")
 @Tag("proves:reads")
 class CommittedReadsTest {
   private final AtomicInteger activations = new AtomicInteger();

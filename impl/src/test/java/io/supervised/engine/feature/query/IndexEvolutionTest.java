@@ -162,6 +162,7 @@ class IndexEvolutionTest {
   }
 
   @Test
+  @Tag("gate")
   void a_field_that_a_holder_lacks_fails_only_the_queries_that_use_it() {
     try (QueryCluster cluster = new QueryCluster("index-evolution", options -> options)) {
       ClusterSupervisor old = cluster.start("a", Unindexed.class, self -> new Unindexed());
@@ -182,6 +183,7 @@ class IndexEvolutionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
+  @Tag("gate")
   void a_write_removes_the_former_values_although_the_driver_reports_no_counts(int uncountedFrom) {
     DataSource uncounted =
         Intercepted.of(DataSource.class, database.source(), (operation, arguments, real) -> {

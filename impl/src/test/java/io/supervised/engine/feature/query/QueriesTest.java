@@ -170,6 +170,7 @@ class QueriesTest {
   }
 
   @Test
+  @Tag("gate")
   void a_count_includes_an_entity_that_moves_just_before_the_rows_are_counted()
       throws SQLException {
     AtomicReference<Runnable> beforeCount = new AtomicReference<>(() -> {});
@@ -199,6 +200,7 @@ class QueriesTest {
   }
 
   @Test
+  @Tag("gate")
   void with_h2() throws SQLException {
     try (TestDatabase database = new TestDatabase()) {
       checkIndexTable(database.source(), () -> {});
@@ -483,6 +485,7 @@ class QueriesTest {
   record Mistyped(String number) {}
 
   @Test
+  @Tag("gate")
   void a_wrong_query_fails_at_once() {
     try (QueryCluster cluster = new QueryCluster("queries", options -> options)) {
       EntityQuery all = start(cluster, "a").entities(Item.class).query();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 class SegmentClaimsTest {
 
   /** Has no unique field, so that no search for duplicates lists the claims. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 class ParticipantTest {
   private volatile Entities<Item> items;
 

@@ -1,5 +1,7 @@
 package io.supervised.engine.node.loop;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
@@ -26,7 +28,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -163,7 +164,7 @@ class InputQueueTest {
       Callable<Event> taking = inbox::take;
       Future<Event> taken = waiting.submit(taking);
       inbox.add(message(1));
-      assertThat(taken.get(30, TimeUnit.SECONDS)).isEqualTo(message(1));
+      assertThat(taken.get(SOON.toSeconds(), SECONDS)).isEqualTo(message(1));
     } finally {
       waiting.shutdownNow();
     }

@@ -85,8 +85,15 @@ class ClusterKillTest {
     }
   }
 
+  @Test
+  @Tag("gate")
+  void the_refuse_policy_loses_nothing_on_postgresql() throws Exception {
+    the_refuse_policy_loses_nothing_if_the_database_stops_before_the_nodes_are_killed(
+        DatabaseKind.POSTGRESQL);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "POSTGRESQL", mode = EnumSource.Mode.EXCLUDE)
   void the_refuse_policy_loses_nothing_if_the_database_stops_before_the_nodes_are_killed(
       DatabaseKind kind) throws Exception {
     refuse = true;

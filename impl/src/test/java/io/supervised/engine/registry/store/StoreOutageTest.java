@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Call outcomes and stored data while nodes cannot write to their database. */
 @Tag("proves:store")
 @Tag("nodes")
+@Tag("gate")
 class StoreOutageTest {
 
   private final TestNodes nodes = new TestNodes("store-outage-test");

@@ -1,6 +1,5 @@
 package io.supervised.engine.registry.store;
 
-import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 
 import io.supervised.ChildContext;
@@ -20,9 +19,9 @@ import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +49,7 @@ final class StoredProcess {
 
   /** The nodes wait for each other, because the one that was killed last may have acknowledged calls alone. */
   private static final OwnershipOptions OWNERSHIP = new OwnershipOptions(
-      Duration.ofSeconds(3),
+      TestTimeouts.LEASE,
       OptionalInt.empty(),
       true,
       false,
@@ -123,11 +122,7 @@ final class StoredProcess {
             Counter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
         .orElseThrow();
     return new ClusterSupervisor(
-        Configuration.defaults()
-            .in(options.with(store))
-            .with(LONG_DEADLINE)
-            .with(OWNERSHIP)
-            .named("node-" + number),
+        TestNodes.configuration(options.with(store)).with(OWNERSHIP).named("node-" + number),
         List.of(new SupervisedBean("counter", Counter.class, 1, false, false, counters)
             .withState(eachCall)),
         SupervisorListener.NONE,

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:operations")
 @Tag("nodes")
+@Tag("gate")
 class ChildOperationsTest {
 
   private final TestNodes nodes = new TestNodes("operations-test");

@@ -139,6 +139,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("gate")
   void a_node_that_holds_every_segment_can_be_drained() {
     ClusterOptions usual = nodes.options();
     ClusterOptions single =
@@ -359,6 +360,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("gate")
   void a_leaving_node_hands_off_its_children_before_it_stops() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");

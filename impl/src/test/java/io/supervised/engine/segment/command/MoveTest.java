@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.command;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +54,7 @@ class MoveTest {
   }
 
   @Test
+  @Tag("gate")
   void a_child_moves_with_its_state_and_no_call_of_another_node_fails() throws Exception {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
@@ -69,7 +70,7 @@ class MoveTest {
       await().atMost(SOON).until(() -> calls.isDone() || caller.made() > before + 20);
     }
     caller.end();
-    List<Integer> answers = calls.get(30, TimeUnit.SECONDS);
+    List<Integer> answers = calls.get(SOON.toSeconds(), SECONDS);
     assertThat(answers).isEqualTo(sequence(answers.size()));
     for (Supervisor asked : List.of(a, b, c)) {
       assertThat(asked.nodeFor("x")).map(ClusterNode::name).contains("b");

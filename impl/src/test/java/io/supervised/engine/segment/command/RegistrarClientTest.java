@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
+@Tag("gate")
 class RegistrarClientTest {
 
   /** The stop leaves the outcome unknown, so the command asks for a retry just as the node's timers end. */

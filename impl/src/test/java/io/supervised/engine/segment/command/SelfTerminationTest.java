@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:operations")
 @Tag("nodes")
+@Tag("gate")
 class SelfTerminationTest {
 
   private static final Duration DEADLINE = Duration.ofSeconds(5);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:true-answers")
 @Tag("nodes")
+@Tag("gate")
 class QueriesAfterJoinTest {
 
   private static final int FREE = 60;

@@ -17,9 +17,9 @@ import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.LaunchedProcess;
@@ -112,7 +112,7 @@ class MemoryLimitTest {
         false,
         TestTimeouts.START);
     ClusterSupervisor node = new ClusterSupervisor(
-        Configuration.defaults().in(options).with(TestTimeouts.LONG_DEADLINE).named(name),
+        TestNodes.configuration(options).named(name),
         List.of(
             new SupervisedBean(
                     "ballast", Ballast.class, 0, false, false, InstanceFactory.of(Ballast::new))

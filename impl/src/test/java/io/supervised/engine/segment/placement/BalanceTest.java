@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /** The distribution of names over the nodes, with the default number of segments. */
 @Tag("proves:balance")
 @Tag("nodes")
+@Tag("gate")
 class BalanceTest {
 
   private static final int MAX_NODES = 5;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Children that are busy when a node joins, on real nodes in one JVM. */
 @Tag("proves:fair-join")
 @Tag("nodes")
+@Tag("gate")
 class BusyChildrenTest {
 
   private static final int CHILDREN = 12;

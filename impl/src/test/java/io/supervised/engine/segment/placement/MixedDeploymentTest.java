@@ -63,6 +63,7 @@ class MixedDeploymentTest {
   }
 
   @Test
+  @Tag("gate")
   void each_child_runs_where_its_bean_is_and_comes_back_with_it() {
     ClusterSupervisor a = nodes.start("a", OLD, BOTH);
     allRunOn(a, "old", "a");

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store catches up with a database that fails as a whole or for single rows, and reports it meanwhile. */
 @Tag("slow")
+@Tag("gate")
 class DatabaseRecoveryTest {
 
   private static final byte[] OLD = TestFrames.running(9);

@@ -366,6 +366,7 @@ class TableArchiveTest {
   }
 
   @Test
+  @Tag("gate")
   void a_node_that_was_cut_off_writes_no_active_child_that_was_purged_meanwhile() {
     Store holder = indexed(database.source());
     Store cutOff = start(database.source(), REFUSE);
