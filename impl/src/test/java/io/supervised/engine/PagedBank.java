@@ -37,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,10 +144,16 @@ final class PagedBank implements AutoCloseable {
   private final ExecutorService callers = Executors.newCachedThreadPool();
   private final TestNodes nodes;
   private final UnaryOperator<Configuration> settings;
+  private final InstantSource clock;
   private final int adminPort = TestPorts.draw();
   final ClusterSupervisor node;
 
   PagedBank(String name, UnaryOperator<Configuration> settings) {
+    this(name, InstantSource.system(), settings);
+  }
+
+  PagedBank(String name, InstantSource clock, UnaryOperator<Configuration> settings) {
+    this.clock = clock;
     this.nodes = new TestNodes(name);
     this.settings = settings;
     this.node = start("a");
@@ -164,7 +171,7 @@ final class PagedBank implements AutoCloseable {
       command(bank.node, 0, "backup", backup);
     }
     Path store = Path.of(arguments[1]);
-    try (PagedBank bank = storedIn(store)) {
+    try (PagedBank bank = storedIn(store, InstantSource.system())) {
       bank.held.addAll(PAYEES);
       command(bank.node, 0, "restore", backup);
       await().atMost(SOON).until(bank.held::isEmpty);
@@ -176,8 +183,8 @@ final class PagedBank implements AutoCloseable {
     }
   }
 
-  static PagedBank storedIn(Path directory) {
-    return new PagedBank("paged-store", usual -> {
+  static PagedBank storedIn(Path directory, InstantSource clock) {
+    return new PagedBank("paged-store", clock, usual -> {
       ClusterOptions cluster = usual.cluster();
       Store store =
           Store.in(directory, "paged-store", cluster.segments(), false, Clock.systemUTC());
@@ -208,6 +215,7 @@ final class PagedBank implements AutoCloseable {
         SupervisorListener.NONE,
         getClass().getClassLoader()));
     nodes.register(started.get());
+    DeliveryControl.useClocks(started.get(), clock, InstantSource.system());
     started.get().start();
     return started.get();
   }

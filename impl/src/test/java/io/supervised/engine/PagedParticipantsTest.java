@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -83,7 +84,7 @@ class PagedParticipantsTest {
 
   @Test
   void a_file_without_the_pages_of_its_intents_is_reported_and_restored_whole() throws IOException {
-    try (PagedBank bank = new PagedBank("paged-target", identity())) {
+    try (PagedBank bank = new PagedBank("paged-target", clockOfStoredData(), identity())) {
       for (String check : List.of("verify", "restore")) {
         assertThat(command(bank.node, 0, check, MISSING_PAGES, "--json"))
             .containsPattern("SUPV04311[^\"]*'account/keys'")
@@ -91,7 +92,6 @@ class PagedParticipantsTest {
             .containsPattern("SUPV04312[^\"]*'account/reminders'")
             .doesNotContain("account/payer");
       }
-      keepKeysFromExpiring(bank);
       assertWhole(bank, true);
     }
   }
@@ -104,8 +104,7 @@ class PagedParticipantsTest {
         MISSING_PAGES.resolveSibling("missing-pages.journal"),
         store.resolve("a-1798719306309-1.journal"));
     LogCapture log = new LogCapture();
-    try (PagedBank bank = PagedBank.storedIn(store)) {
-      keepKeysFromExpiring(bank);
+    try (PagedBank bank = PagedBank.storedIn(store, clockOfStoredData())) {
       assertWhole(bank, true);
       assertThat(log.with("SUPV04311")).anyMatch(line -> line.contains("account/keys"));
       assertThat(log.with("SUPV04312")).anyMatch(line -> line.contains("account/reminders"));
@@ -170,10 +169,11 @@ class PagedParticipantsTest {
         .state();
   }
 
-  private static void keepKeysFromExpiring(PagedBank bank) throws IOException {
+  /** Begins when the backup was taken, because its keys expire after a day. */
+  private static InstantSource clockOfStoredData() throws IOException {
     try (InputStream file = Files.newInputStream(MISSING_PAGES)) {
       Instant taken = BackupReader.read(file, child -> {}).header().taken();
-      DeliveryControl.useClocks(bank.node, () -> taken, InstantSource.system());
+      return InstantSource.offset(InstantSource.system(), Duration.between(Instant.now(), taken));
     }
   }
 
