@@ -2,7 +2,6 @@ package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,7 +22,7 @@ final class Caller implements AutoCloseable {
   private static final int MOST_FAILURES = 100;
 
   /** Without it, the callers take the CPU from the node that is joining or leaving. */
-  private static final Duration THINK_TIME = Duration.ofMillis(15L * TimeFactor.VALUE);
+  private static final Duration THINK_TIME = Duration.ofMillis(15);
 
   /** While the other server boots, and has no node yet. */
   private static final Duration IDLE_TIME = Duration.ofMillis(500);
