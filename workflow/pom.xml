@@ -22,6 +22,11 @@
       <artifactId>supervised-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-cdi-extension</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.enterprise</groupId>
       <artifactId>jakarta.enterprise.cdi-api</artifactId>
       <scope>provided</scope>

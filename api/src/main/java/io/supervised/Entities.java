@@ -98,7 +98,7 @@ public interface Entities<T> {
    * Returns a proxy of an entity if it exists. Neither this method nor the proxy ever creates an entity: if the entity is deleted or expires
    * meanwhile, a call throws {@link NoSuchChildException}. The proxy cannot be serialized. This method waits for the node that is
    * responsible for the id, and sees every creation and deletion that was acknowledged before. In a {@link UnitOfWork}, it
-   * locks the id until the unit ends, and also sees the creations and deletions of that unit.
+   * also sees the creations and deletions of that unit, which commits only if the answer still holds.
    *
    * @param id the id
    * @return the proxy; empty if the entity does not exist
@@ -130,8 +130,8 @@ public interface Entities<T> {
    * rolled back or lost. It does not wait for a running call, runs no method of the entity, and therefore checks no role. It neither creates nor
    * activates the entity, and delays neither its passivation nor its expiry.
    *
-   * <p>In a {@link UnitOfWork}, it instead activates and locks the entity as a call does, and sees the changes of that
-   * unit. It still creates no entity, checks no role and delays no expiry.
+   * <p>In a {@link UnitOfWork}, it also sees the changes of that unit, which is repeated unless the answer still holds
+   * at its end. A repetition may activate and lock the entity as a call does. It still creates no entity, checks no role and delays no expiry.
    *
    * <pre>{@code
    * record Summary(String id, Status status, List<Line> lines) {}

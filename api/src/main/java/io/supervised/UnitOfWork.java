@@ -32,17 +32,16 @@ import java.lang.annotation.Target;
  * an entity, the whole unit is rolled back, even if the calling method catches the exception.
  *
  * <p>A unit that conflicts with another one, or loses a node, is rolled back and repeated until its {@link Deadline}. <strong>The method can therefore run several times</strong>, and
- * should have no effect outside entities. Each attempt sees the original arguments. If an ordinary bean has one that
+ * should have no effect outside entities. Each attempt sees the original arguments. If an ordinary bean consumes one that
  * cannot be reset, such as an iterator, a {@link NotExecutedException} takes the place of the repetition.
  *
  * <p>If an interceptor such as {@code @Retry} or {@code @Fallback} continues after a failed run of the method, nothing
  * of that run commits. If the run cannot be rolled back alone, the unit fails with an {@link IllegalStateException}.
  *
- * <p>While the method runs, a call from another thread through a stub that it has obtained from {@link Entities} joins
- * the unit or fails it. Any other call of that thread commits on its own.
+ * <p>Call entities only on the method's own thread. The call of another thread can commit apart from the unit.
  *
- * <p>{@link Entities#read} and {@link Entities#ifExists} lock their entity, also an absent one, and see the changes of
- * the unit. Queries take no lock and see only committed states, so check their results by calls. The node warns of a
+ * <p>{@link Entities#read} and {@link Entities#ifExists} see the changes of the unit, which is repeated unless their answers still hold at its
+ * end. Queries take no lock and see only committed states, so check their results by calls. The node warns of a
  * lookup that cannot join, and of a query of a type that the unit has changed; with {@code supervised.strict=true}, it
  * rolls the unit back with an {@link IllegalStateException}.
  *
@@ -50,7 +49,8 @@ import java.lang.annotation.Target;
  * rows that the annotated method of an entity writes commit with the unit. No other transaction takes part.
  *
  * <p>As with any interceptor binding, a call that a bean makes to its own method begins no unit. The deployment
- * warns of such calls and of units that start threads, or fails with {@code supervised.strict=true}.
+ * warns of such calls and of units that call entities on other threads, or fails with {@code supervised.strict=true}.
+ * These checks are incomplete, and {@link AcceptUnsafe} accepts a single finding.
  *
  * <p>On a type, the annotation applies to all methods.
  */

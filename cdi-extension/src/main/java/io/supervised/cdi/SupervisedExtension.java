@@ -8,6 +8,7 @@ import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.definition.SupervisedAnnotations;
+import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.repetition.ProxiedCalls;
 import io.supervised.cdi.repetition.RunInterceptors;
@@ -59,6 +60,8 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
         type -> event.addAnnotatedType(container.createAnnotatedType(type), type.getName()));
     event.addAnnotatedType(
         container.createAnnotatedType(KeyedUnits.class), KeyedUnits.class.getName());
+    event.addAnnotatedType(
+        container.createAnnotatedType(ApplicationCode.class), ApplicationCode.class.getName());
     event.addAnnotatedType(
         container.createAnnotatedType(ProxiedCalls.class), ProxiedCalls.class.getName());
   }

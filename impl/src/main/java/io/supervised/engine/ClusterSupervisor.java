@@ -20,7 +20,6 @@ import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.bean.RecordMethods;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -343,8 +342,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     if (unit == null || unit.runningEntity() != null || parts == null) {
       throw LedgerLog.LOG.eventOutsideChild(event.getClass().getName());
     }
-    unit.fire(new BeanEvent(event, tags, parts.host.deliveries(), entity ->
-        (RecordMethods) anyChild(RecordMethods.class, entity).proxy()));
+    unit.fire(new BeanEvent(event, tags, parts.host.deliveries()));
   }
 
   /** Runs a {@link io.supervised.UnitOfWork} method of an ordinary bean as a new unit, and returns or throws what its body does. */

@@ -13,7 +13,6 @@ import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.EntityType;
-import io.supervised.engine.child.bean.RecordMethods;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.delivery.EndedEntity;
 import io.supervised.engine.child.state.StateRules;
@@ -85,10 +84,7 @@ record ScopedEntities<T>(
     return unit == null
         ? committed.get()
         : new UnitLookup(unit, node().parts().service(NodeUnits.class), entity, localBean(), name)
-            .find(
-                slot.child(RecordMethods.class, scope, name, deadline).proxy(),
-                withState,
-                committed);
+            .find(withState, childrenOn(node())::isBean, committed);
   }
 
   /** Only the holder of a name knows of a creation or deletion in flight. */

@@ -22,6 +22,7 @@ import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.monitor.BlockingGuard;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.feature.unit.UnitScope;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.log.EngineLog;
@@ -183,6 +184,7 @@ public class ScopedSupervisor implements Supervisor {
     Supplier<String> effect = () -> "t" + description.substring(1);
     AccessGuard.check(effect);
     UnitScope.exclude(effect);
+    OutsideEffects.recordChange();
     return operationsInUnit(description);
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.workflow;
 
+import io.supervised.engine.codec.reflect.ObjectPath;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -64,7 +65,16 @@ record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
         name.append(next);
       }
     }
-    return kind == 'T' ? ANY : new ExpectedType(ClassCode.load(name.toString(), user), arguments);
+    return kind == 'T' ? ANY : new ExpectedType(load(name.toString(), user), arguments);
+  }
+
+  /** The class with an internal name; {@code Object} if it belongs to a library that the user lacks. */
+  private static Class<?> load(String name, Class<?> user) {
+    try {
+      return Class.forName(name.replace('/', '.'), false, user.getClassLoader());
+    } catch (ClassNotFoundException | LinkageError missing) {
+      return Object.class;
+    }
   }
 
   /** Throws a {@link ClassCastException} if the value or one of its parts has another type. */
@@ -84,8 +94,8 @@ record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
 
   private void addParts(Object value, Deque<Part> open) {
     if (!raw.getName().startsWith("java.")) {
-      for (Field field : ChangeDetector.fieldsOf(raw)) {
-        open.add(new Part(ChangeDetector.read(field, value), resolve(field.getGenericType())));
+      for (Field field : Values.fieldsOf(raw)) {
+        open.add(new Part(ObjectPath.valueOf(field, value), resolve(field.getGenericType())));
       }
     } else if (Map.class.isAssignableFrom(raw)) {
       ((Map<?, ?>) value).forEach((key, entry) -> {

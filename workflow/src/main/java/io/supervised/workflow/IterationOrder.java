@@ -101,7 +101,7 @@ final class IterationOrder {
     } else if (owner instanceof Object[] elements) {
       Arrays.setAll(elements, at -> replacementOf(elements[at]));
     } else {
-      for (Field field : ChangeDetector.fieldsOf(owner.getClass())) {
+      for (Field field : Values.fieldsOf(owner.getClass())) {
         field.set(owner, replacementOf(field.get(owner)));
       }
     }

@@ -221,12 +221,6 @@ final class Messages {
         + " Catch WorkflowFailure instead of Throwable or Error");
   }
 
-  static void logTaskStart(String place, String operation) {
-    warnOnce(
-        "SUPV08734: " + place + "() starts work on another thread with " + operation
-            + "() outside a step, so each replay repeats its calls. Move it into a step, and wait for it there");
-  }
-
   static void logVaryingOrder(Class<?> value, Class<?> table) {
     warnOnce(
         "SUPV08735: A recorded " + value.getTypeName() + " has a " + table.getName()
@@ -236,7 +230,7 @@ final class Messages {
   static void logUnchecked(Class<?> type, Exception cause) {
     warnOnce(
         "SUPV08736: Cannot read " + type.getName() + " (" + cause
-            + "), so its futures, threads and result types are not checked. Make its class file available as a resource");
+            + "), so its futures and result types are not checked. Make its class file available as a resource");
   }
 
   private static void warnOnce(String message) {

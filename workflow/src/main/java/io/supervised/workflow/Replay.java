@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.ChildContext;
 import io.supervised.SerializationException;
+import io.supervised.cdi.repetition.ObjectSnapshot;
 import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.History.State;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ final class Replay implements Steps {
   private final Journal journal;
   private final JournalCursor cursor;
   private final Values values;
-  private final ChangeDetector detector;
+  private final StepCaptures captures;
   private final ChildContext self;
 
   /** The pending operation, if it may run or time out. */
@@ -94,15 +94,15 @@ final class Replay implements Steps {
   Replay(
       String id,
       Journal journal,
-      ChangeDetector detector,
+      StepCaptures captures,
       ChildContext self,
       @Nullable Operation due,
       @Nullable Changes changes) {
     this.id = id;
     this.journal = journal;
     this.cursor = new JournalCursor(journal);
-    this.values = detector.values();
-    this.detector = detector;
+    this.values = captures.values();
+    this.captures = captures;
     this.self = self;
     this.due = due;
     this.changes = changes;
@@ -113,7 +113,7 @@ final class Replay implements Steps {
 
   Replay play(Code code) {
     try {
-      ExpectedType input = WorkflowRules.inputOf(detector.workflowClass());
+      ExpectedType input = WorkflowRules.inputOf(captures.workflowClass());
       Throwable thrown =
           invoke(() -> result = code.run(this, load("the input", journal.input, input)));
       if (journal.cancelledAt != null) {
@@ -239,14 +239,14 @@ final class Replay implements Steps {
   }
 
   private void attempt(Operation step, Retry retry, Step<?> body) {
-    Supplier<List<Object>> changed = detector.watchCaptures(body);
+    ObjectSnapshot captured = captures.of(body);
     attempted = true;
     running = step;
     Throwable thrown = invoke(() -> runBody(step, retry, body));
     if (thrown != null) {
       throw stop(Messages.unexpected(thrown, false));
     }
-    changes = new Changes(step, changed.get());
+    changes = new Changes(step, captured.changedObjects());
   }
 
   private void runBody(Operation step, Retry retry, Step<?> body) {
@@ -288,7 +288,7 @@ final class Replay implements Steps {
   private void checkChanges(Operation step, Step<?> body) {
     if (changes != null && changes.step() == step && journal.cancelledAt == null) {
       for (Object changed : changes.objects()) {
-        if (detector.capturesOf(body).stream().noneMatch(each -> each == changed)) {
+        if (!captures.of(body).contains(changed)) {
           throw stop(Messages.changedCapture(step, changed.getClass()));
         }
       }

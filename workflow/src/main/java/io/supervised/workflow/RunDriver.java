@@ -10,6 +10,7 @@ import io.supervised.Entities;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.Supervisor;
+import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.spi.ChildActivation;
 import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.History.State;
@@ -24,8 +25,11 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,15 +200,21 @@ final class RunDriver {
 
   private Replay replay(
       String id, Journal journal, @Nullable Operation due, Replay.@Nullable Changes changes) {
-    ChangeDetector detector = new ChangeDetector(values, activation.beanClass());
-    Supplier<List<Field>> changedFields =
-        detector.watchFields(instance, WorkflowRules.dataFields(activation.beanClass()));
-    Replay replay = new Replay(id, journal, detector, self, due, changes);
+    Function<Field, Optional<Object>> form =
+        field -> values.formOf(ObjectPath.valueOf(field, instance));
+    List<Field> fields = WorkflowRules.dataFields(activation.beanClass());
+    Map<Field, Optional<Object>> before =
+        fields.stream().collect(Collectors.toMap(field -> field, form));
+    Replay replay = new Replay(
+        id, journal, new StepCaptures(values, activation.beanClass()), self, due, changes);
     activation.runInContext(
         journal.context, () -> activation.runGuarded(replay::checkAccess, () -> replay.play(code)));
     if (replay.fault == null && journal.cancelledAt == null) {
-      replay.fault =
-          changedFields.get().stream().findFirst().map(Messages::changedField).orElse(null);
+      replay.fault = fields.stream()
+          .filter(field -> !form.apply(field).equals(before.get(field)))
+          .findFirst()
+          .map(Messages::changedField)
+          .orElse(null);
     }
     if (replay.suspensionCaught) {
       Messages.logCaughtSuspension(activation.beanClass());

@@ -1,12 +1,10 @@
 package io.supervised.workflow;
 
-import io.supervised.workflow.ClassCode.Instruction;
-import io.supervised.workflow.ClassCode.Target;
+import io.supervised.engine.base.stub.LambdaCall;
+import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,45 +50,23 @@ record StepSite(ExpectedType result, @Nullable String discarded) {
 
   private static StepSite read(StackFrame caller) {
     Class<?> owner = caller.getDeclaringClass();
-    List<Instruction> code =
-        ClassCode.of(new Target(owner, caller.getMethodName(), caller.getDescriptor()));
-    // A coverage tool shifts the offsets, but not the lines.
-    int[] inLine = IntStream.range(1, code.size())
-        .filter(at ->
-            code.get(at).line() == caller.getLineNumber() && isStep(code.get(at).target()))
-        .toArray();
-    for (int at : inLine) {
-      Target body = code.get(at - 1).target();
-      if (body != null
-          && code.get(at - 1).opcode() == ClassCode.INVOKEDYNAMIC
-          && (inLine.length == 1 || code.get(at).offset() == caller.getByteCodeIndex())) {
-        String variable = code.get(at + (code.get(at + 1).opcode() == ClassCode.CHECKCAST ? 2 : 1))
-            .variable();
-        Target last = body.name().contains("lambda$") ? lastStatementOf(body) : body;
-        return new StepSite(
-            variable == null ? ExpectedType.ANY : ExpectedType.parse(variable, owner),
-            last != null && returnsFuture(last) ? last.name() : null);
-      }
+    try {
+      return LambdaCall.at(caller, "io/supervised/workflow/Steps\\.(call|run|unit)\\(.*")
+          .map(call -> new StepSite(
+              call.resultType()
+                  .map(type -> ExpectedType.parse(type, owner))
+                  .orElse(ExpectedType.ANY),
+              call.lastCall()
+                  .filter(last ->
+                      isFuture(ExpectedType.parse(last.substring(last.indexOf(')') + 1), owner)
+                          .raw()))
+                  .map(last -> last.substring(0, last.indexOf('(')))
+                  .orElse(null)))
+          .orElse(UNKNOWN);
+    } catch (IOException unreadable) {
+      Messages.logUnchecked(owner, unreadable);
+      return UNKNOWN;
     }
-    return UNKNOWN;
-  }
-
-  private static boolean isStep(@Nullable Target method) {
-    return method != null
-        && method.owner() == Steps.class
-        && method.name().matches("call|run|unit");
-  }
-
-  private static @Nullable Target lastStatementOf(Target lambda) {
-    List<Instruction> code = ClassCode.of(lambda);
-    return code.size() > 2 && code.get(code.size() - 2).opcode() == ClassCode.POP
-        ? code.get(code.size() - 3).target()
-        : null;
-  }
-
-  private static boolean returnsFuture(Target method) {
-    String result = method.descriptor().substring(method.descriptor().indexOf(')') + 1);
-    return isFuture(ExpectedType.parse(result, method.owner()).raw());
   }
 
   private static boolean isFuture(@Nullable Class<?> type) {

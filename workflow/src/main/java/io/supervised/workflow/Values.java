@@ -1,7 +1,12 @@
 package io.supervised.workflow;
 
 import io.supervised.Child;
+import io.supervised.cdi.hazard.ObjectKinds;
+import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.spi.ValueCodec;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,10 +95,37 @@ record Values(ValueCodec codec) {
     } else if (!(value instanceof Child
         || value instanceof Enum
         || value.getClass().isSynthetic())) {
-      return ChangeDetector.partsOf(value); // a reference to a child would lead into the node
+      return fieldValuesOf(value); // a reference to a child would lead into the node
     }
     parts.removeIf(Objects::isNull);
     return parts;
+  }
+
+  static boolean isData(Field field) {
+    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+        && field.trySetAccessible();
+  }
+
+  /** The data fields that no class of the JDK declares. */
+  static List<Field> fieldsOf(Class<?> type) {
+    return ObjectKinds.fieldsOf(type).stream().filter(Values::isData).toList();
+  }
+
+  /** The values of those fields, except for null. */
+  static List<Object> fieldValuesOf(Object owner) {
+    return fieldsOf(owner.getClass()).stream()
+        .flatMap(field -> Stream.ofNullable(ObjectPath.valueOf(field, owner)))
+        .toList();
+  }
+
+  /** The stored form, for comparisons; empty for null, and for a value that cannot be stored. */
+  Optional<Object> formOf(@Nullable Object value) {
+    try {
+      Object stored = encode(value);
+      return Optional.ofNullable(stored instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : stored);
+    } catch (RuntimeException noData) {
+      return Optional.empty();
+    }
   }
 
   @Nullable

@@ -4,11 +4,8 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Keep;
 import jakarta.inject.Inject;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the classes of workflows, and the names that they use. */
@@ -25,12 +22,11 @@ final class WorkflowRules {
         for (Field field : type.getDeclaredFields()) {
           if (field.isAnnotationPresent(Keep.class)) {
             throw Messages.keptField(field);
-          } else if (!field.isAnnotationPresent(Inject.class) && ChangeDetector.canWatch(field)) {
+          } else if (!field.isAnnotationPresent(Inject.class) && Values.isData(field)) {
             fields.add(field);
           }
         }
       }
-      runOf(workflow).ifPresent(TaskStarts::report);
       return fields;
     }
   };
@@ -59,15 +55,6 @@ final class WorkflowRules {
 
   static ExpectedType inputOf(Class<?> workflow) {
     return INPUT.get(workflow);
-  }
-
-  /** The method that the library invokes, which is usually a bridge. */
-  private static Optional<Method> runOf(Class<?> workflow) {
-    return Stream.<Class<?>>iterate(workflow, type -> type != Workflow.class, Class::getSuperclass)
-        .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-        .filter(method -> method.getName().equals("run")
-            && List.of(method.getParameterTypes()).equals(List.of(Steps.class, Object.class)))
-        .findFirst();
   }
 
   static void checkName(@Nullable String name) {

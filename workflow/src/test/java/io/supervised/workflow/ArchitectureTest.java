@@ -1,11 +1,17 @@
 package io.supervised.workflow;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.supervised.cdi.hazard.ObjectKinds;
+import io.supervised.cdi.repetition.ObjectSnapshot;
+import io.supervised.engine.base.stub.LambdaCall;
+import io.supervised.engine.codec.reflect.ObjectPath;
 
 @AnalyzeClasses(
     packages = "io.supervised.workflow",
@@ -13,14 +19,15 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
   @ArchTest
-  static final ArchRule uses_only_the_public_api = classes()
+  static final ArchRule uses_only_the_public_api_and_the_inspection = classes()
       .should()
-      .onlyDependOnClassesThat()
-      .resideInAnyPackage(
-          "io.supervised",
-          "io.supervised.spi",
-          "io.supervised.workflow",
-          "java..",
-          "jakarta..",
-          "org.jspecify..");
+      .onlyDependOnClassesThat(resideInAnyPackage(
+              "io.supervised",
+              "io.supervised.spi",
+              "io.supervised.workflow",
+              "java..",
+              "jakarta..",
+              "org.jspecify..")
+          .or(belongToAnyOf(
+              LambdaCall.class, ObjectKinds.class, ObjectPath.class, ObjectSnapshot.class)));
 }

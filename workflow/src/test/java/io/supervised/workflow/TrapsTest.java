@@ -13,6 +13,7 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ClusterWide;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.spi.CallContextPropagator;
@@ -230,8 +231,8 @@ class TrapsTest extends ScriptedRuns {
   }
 
   @Test
-  void a_task_outside_a_step_is_logged() {
-    assertThat(warningsOf(() -> workflows.of(Forking.class, "1")))
+  void a_task_outside_a_step_is_reported() {
+    assertThat(cluster.node(0).get(ClusterSupervisor.class).hazards().problems())
         .singleElement()
         .asString()
         .contains("SUPV08734", "supplyAsync", "lookUp");

@@ -9,16 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Tells the classes of an application from those of its libraries, which may share its class loader and its jar. */
-public final class ApplicationPackages {
+public record ApplicationPackages(Set<String> domains) {
 
   private static final List<Class<?>> OWN_MODULES =
       List.of(Supervisor.class, ClusterSupervisor.class, ApplicationPackages.class);
 
-  private final Set<String> domains;
-
   /** The application consists of the packages that begin with the same two names as one of these classes. */
-  public ApplicationPackages(Collection<Class<?>> known) {
-    domains = known.stream().map(ApplicationPackages::domainOf).collect(Collectors.toSet());
+  public static ApplicationPackages of(Collection<Class<?>> known) {
+    return new ApplicationPackages(
+        known.stream().map(ApplicationPackages::domainOf).collect(Collectors.toSet()));
   }
 
   public boolean contains(Class<?> type) {

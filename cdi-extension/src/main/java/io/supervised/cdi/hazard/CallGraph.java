@@ -1,5 +1,6 @@
 package io.supervised.cdi.hazard;
 
+import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
@@ -8,6 +9,7 @@ import io.supervised.engine.base.stub.MemberUseReader;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +43,17 @@ final class CallGraph {
 
     /** The name of the member, without a descriptor. */
     String name() {
-      return step().member().split("\\(", 2)[0];
+      int descriptor = step().member().indexOf('(');
+      return descriptor < 0 ? step().member() : step().member().substring(0, descriptor);
+    }
+
+    int operands() {
+      return use.operands().size();
+    }
+
+    /** Whether it calls a method, or makes a function of one. */
+    boolean usesMethod() {
+      return !usesField() && step().kind() != Kind.RETURN;
     }
 
     boolean usesField() {
@@ -142,6 +155,68 @@ final class CallGraph {
             : Optional.of(named));
   }
 
+  /** Whether a site uses a method that the application does not declare. */
+  boolean usesLibrary(Site site) {
+    return site.usesMethod()
+        && target(site)
+            .filter(method -> application.contains(method.getDeclaringClass()))
+            .isEmpty();
+  }
+
+  /** Whether a site calls a method that a lambda can implement. */
+  static boolean invokesFunction(Site site) {
+    Class<?> owner = ownerOf(site);
+    return owner.isInterface()
+        && (owner.getClassLoader() != null || owner.isAnnotationPresent(FunctionalInterface.class));
+  }
+
+  /** Whether the code of a method is known. */
+  boolean hasCode(Executable method) {
+    return code.computeIfAbsent(method.getDeclaringClass(), this::read)
+        .containsKey(signature(method));
+  }
+
+  /** The field that a step uses. */
+  static Optional<Field> fieldOf(Executable in, Step step) {
+    try {
+      return Declarations.typesOf(ownerOf(in, step)).stream()
+          .flatMap(type -> Stream.of(type.getDeclaredFields()))
+          .filter(field -> field.getName().equals(step.member()))
+          .findFirst();
+    } catch (LinkageError optionalLibrary) {
+      return Optional.empty();
+    }
+  }
+
+  /** The message, unless one of these methods accepts it, or the method in whose source one of them stands. */
+  Stream<String> unlessAccepted(String message, Executable... places) {
+    return closure(Stream.of(places), this::enclosing).stream()
+            .anyMatch(place -> Hazards.accepts(place, message))
+        ? Stream.empty()
+        : Stream.of(message);
+  }
+
+  private Stream<Executable> enclosing(Executable inner) {
+    Class<?> type = inner.getDeclaringClass();
+    return inner.isSynthetic()
+        ? methodsOf(type)
+            .flatMap(this::sitesIn)
+            .filter(site -> site.step().member().equals(signature(inner)))
+            .map(Site::in)
+        : Stream.<Executable>concat(
+            Stream.ofNullable(type.getEnclosingMethod()),
+            Stream.ofNullable(type.getEnclosingConstructor()));
+  }
+
+  /** These elements, and all that a function leads to from them. */
+  static <T> Set<T> closure(Stream<? extends T> first, Function<T, Stream<T>> next) {
+    Set<T> reached = first.collect(Collectors.toCollection(LinkedHashSet::new));
+    for (Deque<T> open = new ArrayDeque<>(reached); !open.isEmpty(); ) {
+      next.apply(open.pop()).filter(reached::add).forEach(open::add);
+    }
+    return reached;
+  }
+
   static boolean isOverridable(Executable code) {
     return code instanceof Method
         && (code.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0;
@@ -158,20 +233,19 @@ final class CallGraph {
 
   /** The sites of these methods, and of all that they can call. */
   List<Site> reachableFrom(Collection<? extends Executable> methods) {
-    Set<Executable> reached = new LinkedHashSet<>(methods);
-    for (Deque<Executable> next = new ArrayDeque<>(reached); !next.isEmpty(); ) {
-      callees
-          .computeIfAbsent(
-              next.pop(),
-              caller -> sitesIn(caller).flatMap(this::calleesOf).distinct().toList())
-          .stream()
-          .filter(reached::add)
-          .forEach(next::add);
-    }
-    return reached.stream().flatMap(this::sitesIn).toList();
+    return CallGraph.<Executable>closure(
+            methods.stream(),
+            caller -> callees
+                .computeIfAbsent(
+                    caller,
+                    first -> sitesIn(caller).flatMap(this::calleesOf).distinct().toList())
+                .stream())
+        .stream()
+        .flatMap(this::sitesIn)
+        .toList();
   }
 
-  private Stream<Executable> calleesOf(Site site) {
+  Stream<Executable> calleesOf(Site site) {
     Class<?> owner = ownerOf(site);
     if (site.usesField() || !application.contains(owner)) {
       return Stream.empty();

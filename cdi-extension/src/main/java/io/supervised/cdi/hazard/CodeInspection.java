@@ -6,6 +6,7 @@ import io.supervised.cdi.transaction.UnitBeans;
 import io.supervised.engine.child.bean.EntityType;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.interceptor.Interceptor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -26,6 +27,10 @@ public final class CodeInspection {
   /** The priority of the first interceptor that notices the failed runs of a method. */
   public static final int OUTERMOST_PRIORITY = Interceptor.Priority.PLATFORM_BEFORE + 202;
 
+  /** Workflows are an optional library. */
+  private static final String WORKFLOW_METHOD =
+      "run(Lio/supervised/workflow/Steps;Ljava/lang/Object;)Ljava/lang/Object;";
+
   private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Set<Class<?>>> usersByType = new ConcurrentHashMap<>();
 
@@ -33,7 +38,7 @@ public final class CodeInspection {
    * The result of an inspection.
    *
    * @param hazards one message for each place that can give a wrong result
-   * @param forkingUnits the units of work that start other threads
+   * @param forkingUnits the units of work that can call entities on other threads
    */
   public record Findings(List<String> hazards, Set<Method> forkingUnits) {}
 
@@ -68,14 +73,12 @@ public final class CodeInspection {
     Set<Class<?>> roots = new HashSet<>(subjects);
     Stream.concat(subjects.stream(), Stream.of(Supervisor.class))
         .forEach(type -> roots.addAll(usersByType.getOrDefault(type, Set.of())));
-    CallGraph graph = new CallGraph(classes, new ApplicationPackages(roots));
+    CallGraph graph = new CallGraph(classes, ApplicationPackages.of(roots));
     List<Site> sites =
         graph.reachableFrom(roots.stream().flatMap(graph::methodsOf).toList());
-    ReceiverTracer receivers = new ReceiverTracer(
-        graph,
-        sites,
-        method -> CallGraph.isOverridable(method)
-            && supervised.stream().anyMatch(method.getDeclaringClass()::isAssignableFrom));
+    ReceiverTracer receivers = new ReceiverTracer(graph, new ValueFlow(graph, sites), supervised);
+    List<Class<?>> entities =
+        supervised.stream().filter(bean -> EntityType.of(bean).isPresent()).toList();
 
     Set<String> hazards = new TreeSet<>();
     Set<Method> forking = new HashSet<>();
@@ -85,9 +88,31 @@ public final class CodeInspection {
       Set<Method> units = methodsOf(
           graph, bean, method -> hasUnits.test(bean) && UnitBeans.beginsUnit(bean, method));
       for (Method unit : units) {
-        for (String start : new ThreadStarts(graph).of(unit)) {
-          hazards.add(start);
+        if (Stream.of("Asynchronous", "Timeout", "Fallback")
+            .allMatch(name -> hasFaultTolerance(bean, unit, name))) {
+          graph
+              .unlessAccepted(HazardLog.LOG.commitsAfterTimeout(CallGraph.describe(unit)), unit)
+              .forEach(hazards::add);
+        }
+        for (Site start : new ThreadStarts(graph, unit, classes, entities).inUnit()) {
+          String operation = CallGraph.ownerOf(start).getSimpleName() + "." + start.name() + "()";
+          graph
+              .unlessAccepted(
+                  HazardLog.LOG.startsThreads(
+                      CallGraph.describe(unit), operation, CallGraph.describe(start.in())),
+                  unit,
+                  start.in())
+              .forEach(hazards::add);
           forking.add(unit);
+        }
+      }
+      for (Executable run : graph.find(bean, WORKFLOW_METHOD).stream().toList()) {
+        for (Site start : new ThreadStarts(graph, run, classes, supervised).inWorkflow(run)) {
+          graph
+              .unlessAccepted(
+                  HazardLog.LOG.taskOutsideStep(CallGraph.describe(start.in()), start.name()),
+                  start.in())
+              .forEach(hazards::add);
         }
       }
       if (!units.isEmpty() && (entity || !interceptsThis)) {
@@ -107,6 +132,14 @@ public final class CodeInspection {
       }
     }
     return new Findings(List.copyOf(hazards), forking);
+  }
+
+  private static boolean hasFaultTolerance(Class<?> bean, Method method, String annotation) {
+    return Stream.of(bean.getAnnotations(), method.getAnnotations())
+        .flatMap(Stream::of)
+        .anyMatch(each -> each.annotationType()
+            .getName()
+            .equals("org.eclipse.microprofile.faulttolerance." + annotation));
   }
 
   /** Selects from the methods that other beans can call. */

@@ -7,7 +7,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 108, and 8600 to 8609. */
+/** Ids 108, 8600 to 8609, and 8734. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface HazardLog extends BasicLogger {
 
@@ -77,4 +77,18 @@ interface HazardLog extends BasicLogger {
           "The @IdempotencyKey of %s has no effect, because an ordinary bean stores keys only for its units of work."
               + " Add @UnitOfWork, or pass the key to a method that has one")
   String keyWithoutUnit(String method);
+
+  @Message(
+      id = 8608,
+      value =
+          "The asynchronous @UnitOfWork method %s can commit although its fallback has replaced it after a @Timeout."
+              + " Limit it with @Deadline instead, or put @Asynchronous on a method of another bean that calls it")
+  String commitsAfterTimeout(String unit);
+
+  @Message(
+      id = 8734,
+      value =
+          "%s starts work on another thread with %s() outside a step, so each replay repeats its calls."
+              + " Move it into a step, and wait for it there")
+  String taskOutsideStep(String place, String operation);
 }

@@ -17,7 +17,8 @@ record IgnoredKeys(CallGraph graph) {
     return methods.stream()
         .filter(method -> hasKey(bean, method) && !UnitBeans.beginsUnit(bean, method))
         .filter(method -> graph.reachableFrom(List.of(method)).stream().noneMatch(this::passesKey))
-        .map(method -> HazardLog.LOG.keyWithoutUnit(CallGraph.describe(method)));
+        .flatMap(method ->
+            graph.unlessAccepted(HazardLog.LOG.keyWithoutUnit(CallGraph.describe(method)), method));
   }
 
   private boolean passesKey(Site site) {

@@ -2,109 +2,83 @@ package io.supervised.cdi.hazard;
 
 import io.supervised.Stateful;
 import io.supervised.cdi.hazard.CallGraph.Site;
+import io.supervised.cdi.hazard.ValueFlow.Value;
 import io.supervised.engine.base.stub.MemberUse.Kind;
-import io.supervised.engine.base.stub.MemberUse.Step;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Traces the receiver of a site back through parameters, fields and results, to tell an instance from a stub or proxy.
- */
-final class ReceiverTracer {
-
-  private final CallGraph graph;
-  private final Predicate<Executable> calledFromOutside;
-  private final Map<String, List<Site>> byMember;
-
-  /**
-   * Creates a tracer for all sites of an application.
-   *
-   * @param calledFromOutside selects the methods whose arguments are not those of their callers in the application
-   */
-  ReceiverTracer(CallGraph graph, List<Site> sites, Predicate<Executable> calledFromOutside) {
-    this.graph = graph;
-    this.calledFromOutside = calledFromOutside;
-    this.byMember =
-        sites.stream().collect(Collectors.groupingBy(site -> site.step().member()));
-  }
+/** Tells an instance from a stub or proxy, by the origins of a site's receiver. An unknown receiver is neither. */
+record ReceiverTracer(CallGraph graph, ValueFlow flow, Collection<Class<?>> supervised) {
 
   /** Whether the receiver is always {@code this} of some method, or an object that the application has created. */
   boolean isInstance(Site site) {
-    return isInstance(site, 0, new HashSet<>());
+    Set<Value> origins = CallGraph.closure(flow.argument(site, 0), this::sources);
+    return !origins.isEmpty()
+        && origins.stream()
+            .allMatch(each -> isInstance(each) || sources(each).findAny().isPresent());
   }
 
-  List<Site> callersOf(Executable method) {
-    return byMember.getOrDefault(CallGraph.signature(method), List.of()).stream()
-        .filter(site -> CallGraph.ownerOf(site).isAssignableFrom(method.getDeclaringClass())
-            || graph.target(site).filter(method::equals).isPresent())
-        .toList();
+  /** Whether the receiver can come from the API, from an injection or from a caller that can pass a stub. */
+  boolean mayBeStub(Site site) {
+    return CallGraph.<Value>closure(
+            Stream.concat(flow.argument(site, 0), flow.suppliers(site, 0)),
+            each -> each.isThis()
+                ? Stream.empty()
+                : Stream.concat(sources(each), flow.ingredients(each)))
+        .stream()
+        .anyMatch(each ->
+            flow.producer(each).anyMatch(StubBypasses::obtainsStub) || isSuppliedChild(each));
   }
 
-  private boolean isInstance(Site site, int operand, Set<Object> visited) {
-    List<Set<Step>> operands = site.use().operands();
-    return operand < operands.size()
-        && operands.get(operand).stream()
-            .allMatch(origin ->
-                !visited.add(List.of(site.in(), origin)) || isInstance(site.in(), origin, visited));
+  private static boolean isInstance(Value value) {
+    return value.isThis()
+        || value.is(Kind.NEW)
+        || value.owner() == InvocationContext.class
+        || (value.is(Kind.PARAMETER)
+            && value.in().getName().equals("restore")
+            && Stateful.class.isAssignableFrom(value.in().getDeclaringClass()));
   }
 
-  private boolean isInstance(Executable in, Step origin, Set<Object> visited) {
-    Class<?> owner = CallGraph.ownerOf(in, origin);
-    return switch (origin.kind()) {
-      case NEW -> true;
-      case PARAMETER -> {
-        int index = Integer.parseInt(origin.member());
-        yield (index == 0 && !Modifier.isStatic(in.getModifiers()))
-            || isRestoredState(in)
-            || (!calledFromOutside.test(in)
-                && areInstances(callersOf(in).stream(), index, visited));
-      }
-      case READ ->
-        areInstances(
-            byMember.getOrDefault(origin.member(), List.of()).stream()
-                .filter(site -> site.step().kind() == Kind.WRITE
-                    && CallGraph.ownerOf(site).isAssignableFrom(owner)),
-            1,
-            visited);
-      case CALL, DIRECT_CALL ->
-        owner == InvocationContext.class || isInstanceResult(in, origin, visited);
-      default -> false;
-    };
-  }
-
-  private boolean isInstanceResult(Executable in, Step call, Set<Object> visited) {
-    List<Site> calls =
-        graph.sitesIn(in).filter(site -> site.step().equals(call)).toList();
-    if (call.member().startsWith("requireNonNull(") || call.member().startsWith("clone(")) {
-      return areInstances(calls.stream(), 0, visited);
+  private Stream<Value> sources(Value value) {
+    if (isInstance(value) || (value.is(Kind.PARAMETER) && isCalledFromOutside(value.in()))) {
+      return Stream.empty();
     }
     // A child that returns itself gives its caller a stub.
-    return graph
-        .target(calls.get(0))
-        .filter(
-            callee -> !calledFromOutside.test(callee) || areInstances(calls.stream(), 0, visited))
-        .filter(callee -> areInstances(
-            graph.sitesIn(callee).filter(site -> site.step().kind() == Kind.RETURN), 0, visited))
-        .isPresent();
+    return Stream.concat(
+        flow.sources(value),
+        flow.producer(value)
+            .filter(call -> graph.target(call).filter(this::isCalledFromOutside).isPresent())
+            .flatMap(call -> ValueFlow.operand(call, 0)));
   }
 
-  /** A bean can be its own snapshot. */
-  private static boolean isRestoredState(Executable method) {
-    return method.getName().equals("restore")
-        && Stateful.class.isAssignableFrom(method.getDeclaringClass());
+  private boolean isCalledFromOutside(Executable method) {
+    return CallGraph.isOverridable(method)
+        && supervised.stream().anyMatch(method.getDeclaringClass()::isAssignableFrom);
   }
 
-  /** False without a site, because the container or a library then supplies the value. */
-  private boolean areInstances(Stream<Site> sites, int operand, Set<Object> visited) {
-    List<Site> all = sites.toList();
-    return !all.isEmpty() && all.stream().allMatch(site -> isInstance(site, operand, visited));
+  /** Whether no inspected code provides a field or parameter, and its type names a supervised bean. */
+  private boolean isSuppliedChild(Value value) {
+    Executable in = value.in();
+    Optional<Type> type = Optional.empty();
+    if (value.is(Kind.READ)) {
+      type = CallGraph.fieldOf(in, value.step()).map(Field::getGenericType);
+    } else if (value.is(Kind.PARAMETER)
+        && !isInstance(value)
+        && (isCalledFromOutside(in) || flow.callersOf(in).isEmpty())) {
+      type = Optional.of(
+          in.getParameters()[value.step().index() - (Modifier.isStatic(in.getModifiers()) ? 0 : 1)]
+              .getParameterizedType());
+    }
+    return sources(value).findAny().isEmpty()
+        && type.stream()
+            .flatMap(each -> Stream.of(each.getTypeName().split("[<>, \\[]+")))
+            .anyMatch(name -> supervised.stream().map(Class::getName).anyMatch(name::equals));
   }
 }

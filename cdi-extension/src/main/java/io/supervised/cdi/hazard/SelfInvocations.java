@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ final class SelfInvocations {
   /** A fallback runs in the unit of the method that it replaces, unless that is asynchronous. */
   private Stream<Path> pathsTo(Executable entry) {
     List<Executable> replaced = byFallback.get(entry.getName());
-    return replaced == null || !receivers.callersOf(entry).isEmpty()
+    return replaced == null || !receivers.flow().callersOf(entry).isEmpty()
         ? Stream.of(new Path(entry, entry, isUnit(entry), false))
         : replaced.stream()
             .map(method -> new Path(
@@ -98,7 +99,7 @@ final class SelfInvocations {
             && !graph.find(bean, CallGraph.signature(method)).orElseThrow().equals(method))) {
       return false;
     }
-    List<Site> callers = receivers.callersOf(method);
+    List<Site> callers = receivers.flow().callersOf(method);
     return isUnit(method)
         || Modifier.isPublic(method.getModifiers())
         || callers.isEmpty()
@@ -112,7 +113,8 @@ final class SelfInvocations {
   }
 
   private void follow(Path path, Site site) {
-    List<Site> takers = takersOf(site);
+    List<Site> takers =
+        site.step().kind() == Kind.LAMBDA ? receivers.flow().takersOf(site).toList() : List.of();
     boolean inUnit = path.inUnit()
         && takers.stream().noneMatch(taker -> CallGraph.ownerOf(taker) == ChildContext.class);
     boolean caught =
@@ -126,33 +128,25 @@ final class SelfInvocations {
       }
       return;
     }
+    Consumer<String> report =
+        message -> graph.unlessAccepted(message, path.entry(), site.in()).forEach(found::add);
     graph.target(site, bean).ifPresent(callee -> {
       boolean onThis = !CallGraph.isOverridable(callee) || receivers.isInstance(site);
       if (callee instanceof Method method
           && !method.isBridge()
           && UnitBeans.beginsUnit(bean, method)) {
         if ((!inUnit || caught) && matters(method, inUnit)) {
-          report(CallGraph.describe(path.entry()), method, onThis, inUnit);
+          describe(CallGraph.describe(path.entry()), method, onThis, inUnit).ifPresent(report);
         } else if (onThis
             && IgnoredKeys.hasKey(bean, method)
             && !IgnoredKeys.hasKey(bean, path.entry())) {
-          found.add(HazardLog.LOG.keyOnThis(CallGraph.describe(path.entry()), method.getName()));
+          report.accept(
+              HazardLog.LOG.keyOnThis(CallGraph.describe(path.entry()), method.getName()));
         }
       } else if (onThis) {
         enter.accept(callee);
       }
     });
-  }
-
-  /** The calls that receive the lambda which a site creates. */
-  private List<Site> takersOf(Site site) {
-    return site.step().kind() != Kind.LAMBDA
-        ? List.of()
-        : graph
-            .sitesIn(site.in())
-            .filter(other ->
-                other.use().operands().stream().anyMatch(origins -> origins.contains(site.step())))
-            .toList();
   }
 
   private boolean catches(Site taker) {
@@ -172,15 +166,16 @@ final class SelfInvocations {
                         || (inUnit && site.step().kind() == Kind.WRITE))));
   }
 
-  private void report(String caller, Method unit, boolean onThis, boolean inUnit) {
+  private Optional<String> describe(String caller, Method unit, boolean onThis, boolean inUnit) {
     if (onThis) {
-      found.add(
+      return Optional.of(
           inUnit
               ? HazardLog.LOG.caughtOnThis(caller, unit.getName())
               : HazardLog.LOG.calledOnThis(caller, unit.getName()));
     } else if (!isPublicWithItsTypes(unit) && !supervised.contains(bean)) {
-      found.add(HazardLog.LOG.calledThroughOwnProxy(caller, unit.getName()));
+      return Optional.of(HazardLog.LOG.calledThroughOwnProxy(caller, unit.getName()));
     }
+    return Optional.empty();
   }
 
   private static boolean isPublicWithItsTypes(Method unit) {

@@ -14,10 +14,12 @@ record StubBypasses(CallGraph graph, ReceiverTracer receivers, Collection<Class<
   Stream<String> in(List<Site> sites) {
     return sites.stream()
         .filter(site -> mayUseChild(site) && (site.usesField() || callsPrivateMethod(site)))
-        .filter(site -> !isComparison(site) && !receivers.isInstance(site))
-        .map(site -> HazardLog.LOG.bypassed(
-            CallGraph.describe(site.in()),
-            CallGraph.ownerOf(site).getSimpleName() + "." + site.name()));
+        .filter(site -> !isComparison(site) && receivers.mayBeStub(site))
+        .flatMap(site -> graph.unlessAccepted(
+            HazardLog.LOG.bypassed(
+                CallGraph.describe(site.in()),
+                CallGraph.ownerOf(site).getSimpleName() + "." + site.name()),
+            site.in()));
   }
 
   /** A superclass may also serve plain objects, so it counts only where a method gets its receiver from the API. */

@@ -33,7 +33,7 @@ record UnnoticedCatches(CallGraph graph, Set<Class<?>> beans) {
             .filter(site -> other.isAnnotationPresent(Decorator.class)
                 ? delegates(site, bean, atomic)
                 : proceeds(site)))
-        .map(site -> HazardLog.LOG.caughtUnnoticed(CallGraph.describe(site.in()), bean.getName()));
+        .flatMap(site -> report(site, bean));
   }
 
   /** Checks the methods that run within some units. The unit of an ordinary bean sees its own failure first. */
@@ -52,8 +52,13 @@ record UnnoticedCatches(CallGraph graph, Set<Class<?>> beans) {
                 && !beginsBeanUnit(method)
                 && isBound(
                     site.in().getDeclaringClass(), method.getDeclaringClass(), Set.of(method)))
-            .map(called -> HazardLog.LOG.caughtUnnoticed(
-                CallGraph.describe(site.in()), called.getDeclaringClass().getName())));
+            .flatMap(called -> report(site, called.getDeclaringClass())));
+  }
+
+  private Stream<String> report(Site catching, Class<?> bean) {
+    return graph.unlessAccepted(
+        HazardLog.LOG.caughtUnnoticed(CallGraph.describe(catching.in()), bean.getName()),
+        catching.in());
   }
 
   private static boolean beginsBeanUnit(Method method) {

@@ -8,6 +8,7 @@ import io.supervised.UnitOfWork;
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.cdi.broadcast.Received;
+import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.repetition.RunInterceptors;
 import io.supervised.cdi.repetition.RunsTracked;
 import io.supervised.cdi.repetition.UnitInterceptor;
@@ -65,6 +66,7 @@ public class QuarkusExtension implements BuildCompatibleExtension {
             UnitInterceptor.class,
             RunsTracked.class,
             KeyedUnits.class,
+            ApplicationCode.class,
             QuarkusNode.class,
             SupervisorProducers.class)
         .forEach(add);

@@ -7,7 +7,7 @@ import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The units of work that start other threads, as the deployment has found in their code. Thread-safe. */
+/** The units of work that call entities on other threads, as the deployment has found in their code. Thread-safe. */
 public final class ForkingUnits {
 
   private static final ClassValue<Set<Method>> BY_CLASS = new ClassValue<>() {

@@ -4,6 +4,7 @@ import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.Savepoint;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.feature.unit.UnitLog;
+import io.supervised.engine.feature.unit.UnitRules;
 import io.supervised.engine.feature.unit.UnitScope;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Array;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A failed run of the method that begins a unit or the call of an entity is rolled back at once, because a fallback
  * may follow. The exception of any other method may be meant for its caller, so its run is rolled back only for a
- * repetition. If a run cannot be rolled back alone and an interceptor continues, the whole call fails. Used by one
- * thread at a time.
+ * repetition. If a run cannot be rolled back alone and an interceptor continues, the whole call fails. Outside units,
+ * a run that has changed another child keeps its own changes too, because they may record that call. Used by one thread
+ * at a time.
  */
 final class InterceptedCall {
 
@@ -39,11 +41,35 @@ final class InterceptedCall {
   private volatile @Nullable Run last;
   private @Nullable UnitConflictException hiddenConflict;
 
+  /** Null unless a timeout can leave an asynchronous unit running. */
+  private final @Nullable AsynchronousRuns asynchronous;
+
+  private @Nullable Returned returned;
+
+  /**
+   * A run that has returned, but that a fallback replaces if it has caught the interrupt of its timeout.
+   *
+   * @param token what Fault Tolerance has got as its result
+   * @param sequel begins at its end; null if it has changed nothing
+   */
+  private record Returned(
+      Run run,
+      @Nullable Object token,
+      @Nullable Object result,
+      @Nullable Run sequel) {}
+
+  /** Whether the method is one of the running child. */
+  private final boolean ofRunningChild;
+
   InterceptedCall(InvocationContext invocation, UnitRunner units) {
     this.units = units;
     this.method = invocation.getMethod();
     this.traits = MethodTraits.of(invocation);
     RunningCall own = RunningCall.of(invocation.getTarget());
+    this.ofRunningChild = own != null;
+    this.asynchronous = traits.unit() && traits.isAsynchronous() && traits.hasTimeout()
+        ? new AsynchronousRuns()
+        : null;
     this.entered = own != null && own.isEnteredBy(method) ? own : null;
     CallTransactions call = entered != null || (own != null && traits.faultTolerant())
         ? CallTransactions.current()
@@ -61,6 +87,9 @@ final class InterceptedCall {
   Object intercept(InvocationContext invocation) throws Exception {
     Object result =
         entered == null ? invocation.proceed() : entered.enter(this, invocation::proceed);
+    if (asynchronous != null) {
+      asynchronous.answeredWith(result);
+    }
     Run run = last;
     if (run != null && (enclosing != null || atomicCall != null) && failureOf(result) == null) {
       throwHiddenConflict();
@@ -73,12 +102,59 @@ final class InterceptedCall {
    * Runs Fault Tolerance. If there are no other interceptors, a conflict stays hidden, in case it has a lower priority.
    */
   @Nullable
-  Object revealConflict(InvocationContext invocation) throws Exception {
-    Object result = invocation.proceed();
+  Object aroundFaultTolerance(InvocationContext invocation) throws Exception {
+    Object result = proceedNoticingFailure(invocation);
     if (traits.others() > 0) {
       throwHiddenConflict();
     }
+    Returned ended = returned;
+    returned = null;
+    if (ended != null && result == ended.token()) {
+      return ended.result();
+    } else if (ended != null && ended.run() == last && ended.sequel() != null) {
+      ended.run().replacedBy(ended.sequel());
+    }
     return result;
+  }
+
+  /** Runs the interceptors within Fault Tolerance, which gets a unique result if only that can reveal a fallback. */
+  @Nullable
+  Object withinFaultTolerance(InvocationContext invocation) throws Exception {
+    Object result = proceedNoticingFailure(invocation);
+    Run run = last;
+    if (run == null
+        || run.failure != null
+        || hiddenConflict != null
+        || !traits.hasTimeout()
+        || !traits.hasFallback()
+        || traits.isAsynchronous()
+        || UnitRules.isAsynchronous(method)) {
+      return result;
+    }
+    returned = new Returned(
+        run,
+        traits.hasReaderOfResult() ? result : new Object(),
+        result,
+        run.hasChanged() ? new Run(run.unit, run.arguments) : null);
+    return returned.token();
+  }
+
+  /** An interceptor can fail a run that has returned. */
+  private @Nullable Object proceedNoticingFailure(InvocationContext invocation) throws Exception {
+    Run earlier = last;
+    try {
+      return invocation.proceed();
+    } catch (Exception | Error thrown) {
+      Run run = last;
+      if (run != null
+          && run != earlier
+          && run.failure == null
+          && hiddenConflict == null
+          && !traits.isAsynchronous()) {
+        run.failed(thrown);
+      }
+      throw thrown;
+    }
   }
 
   private void throwHiddenConflict() {
@@ -99,14 +175,25 @@ final class InterceptedCall {
       previous.prepareRepetition(unit, invocation);
     }
     hiddenConflict = null;
-    try (OriginalArguments arguments = new OriginalArguments(invocation)) {
+    try (OriginalArguments arguments = new OriginalArguments(invocation, units::code)) {
       Run run = new Run(unit, arguments);
       last = run;
       // An asynchronous interceptor has left the thread on which the unit would have begun.
       return unit == null && traits.unit() && !traits.ofEntity()
-          ? run.perform(() -> units.begin(invocation, () -> proceedInTime(invocation)))
+          ? run.perform(() -> beginUnit(invocation))
           : run.perform(() -> proceedInTime(invocation));
     }
+  }
+
+  private @Nullable Object beginUnit(InvocationContext invocation) throws Exception {
+    AsynchronousRuns.Unit unit = mayCommit -> units.begin(invocation, () -> {
+      Object result = proceedInTime(invocation);
+      if (failureOf(result) == null && !mayCommit.getAsBoolean()) {
+        throw RepetitionLog.LOG.timedOut(name());
+      }
+      return result;
+    });
+    return asynchronous == null ? unit.run(() -> true) : asynchronous.run(unit);
   }
 
   /** Fault Tolerance interrupts a slow run, and discards its result. */
@@ -162,13 +249,34 @@ final class InterceptedCall {
 
     private @Nullable RuntimeException refusal;
 
+    /** To be logged if an interceptor continues. */
+    private @Nullable String warning;
+
     Run(@Nullable UnitScope unit, OriginalArguments arguments) {
       this.unit = unit;
       this.arguments = arguments;
       boolean unchanged =
           entered != null && entered.takeFirstRun() && !traits.hasSeveralInterceptors();
       this.savepoint = atomicCall == null ? null : atomicCall.savepoint(!unchanged);
-      this.calls = unit == null ? null : unit.mark(savepoint == null && entered == null);
+      this.calls = unit == null
+          ? null
+          : unit.mark(
+              savepoint == null && entered == null && (ofRunningChild || arguments.canChange()));
+    }
+
+    boolean hasChanged() {
+      return (calls != null && calls.hasChanged()) || (savepoint != null && savepoint.hasChanged());
+    }
+
+    /** A fallback has run after it. The changes of the two cannot be separated. */
+    void replacedBy(Run fallback) {
+      failure = RepetitionLog.LOG.timedOut(name());
+      if (fallback.hasChanged()) {
+        refuse(RepetitionLog.LOG.interruptCaught(name()));
+      } else {
+        undo(false);
+      }
+      checkUndone();
     }
 
     @Nullable
@@ -178,10 +286,10 @@ final class InterceptedCall {
         Optional.ofNullable(failureOf(result)).ifPresent(this::failed);
         return result;
       } catch (Exception | Error thrown) {
-        if (unit == null
-            || thrown instanceof Error
-            || hasTimedOut()
-            || !(unit.failure() instanceof UnitConflictException conflict)) {
+        UnitConflictException conflict = unit == null || thrown instanceof Error || hasTimedOut()
+            ? null
+            : unit.conflictBehind(thrown);
+        if (conflict == null) {
           failed(thrown);
           throw thrown;
         }
@@ -205,11 +313,24 @@ final class InterceptedCall {
     }
 
     private void undo(boolean withArguments) {
+      if (unit == null && savepoint != null) {
+        boolean kept = savepoint.hasOutsideEffects(callee -> units.code().mayChange(callee));
+        if (savepoint.hasChanged()) {
+          warning = kept
+              ? RepetitionLog.LOG.changesKept(name())
+              : RepetitionLog.LOG.changesUndone(name());
+        }
+        if (kept) {
+          return;
+        }
+      }
       undone = true;
       if (!((calls == null || calls.rollBack()) && (savepoint == null || savepoint.rollBack()))) {
         refuse(RepetitionLog.LOG.notUndone(name(), failure));
       } else if (withArguments) {
         refuseUnless(() -> arguments.reset(units.hazards()));
+      } else {
+        refuseUnless(arguments::rollBackCaller);
       }
     }
 
@@ -239,7 +360,7 @@ final class InterceptedCall {
         refuse(RepetitionLog.LOG.notUndone(name(), failure));
       }
       if (inTransaction) {
-        refuseUnless(() -> units.hazards().report(RepetitionLog.LOG.rowsRemain(name())));
+        refuseUnless(() -> units.hazards().report(method, RepetitionLog.LOG.rowsRemain(name())));
       }
       checkUndone();
     }
@@ -259,6 +380,8 @@ final class InterceptedCall {
     void checkUndone() {
       if (refusal != null) {
         throw refusal;
+      } else if (warning != null) {
+        units.hazards().warn(method, warning);
       }
     }
   }

@@ -56,6 +56,11 @@ record MethodTraits(
     return bindings.contains("org.eclipse.microprofile.faulttolerance.Fallback");
   }
 
+  /** Whether an interceptor may look at the result of a run. */
+  boolean hasReaderOfResult() {
+    return bindings.stream().anyMatch(each -> !each.startsWith("org.eclipse.microprofile."));
+  }
+
   /** Whether one interceptor could change the instance before another one repeats the method. */
   boolean hasSeveralInterceptors() {
     return others + (faultTolerant ? 1 : 0) > 1;

@@ -60,4 +60,25 @@ interface RepetitionLog extends BasicLogger {
           "%s has returned a future that is not complete, but its unit of work ends with the method. Do all work in the"
               + " method, and return a completed future")
   String incompleteResult(String method);
+
+  @Message(
+      id = 8616,
+      value =
+          "An interceptor continues after a failed run of %s that has changed another child without an idempotency key,"
+              + " so the changes of that run remain. Add @UnitOfWork to undo all of them, or @AcceptUnsafe if the method expects them")
+  String changesKept(String method);
+
+  @Message(
+      id = 8617,
+      value =
+          "An interceptor continues after a failed run of %s, whose changes to its own state are undone."
+              + " Catch the exception in the method to keep them, or add @AcceptUnsafe if that is intended")
+  String changesUndone(String method);
+
+  @Message(
+      id = 8618,
+      value =
+          "%s has returned after its @Timeout, and its fallback has made changes too, so both are rolled back."
+              + " Let the InterruptedException pass, or restore the interrupt flag")
+  IllegalStateException interruptCaught(String method);
 }

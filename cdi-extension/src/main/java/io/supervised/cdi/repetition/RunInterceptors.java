@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Surround the other interceptors of a tracked method, and report its calls and runs to an {@link InterceptedCall}. */
 public final class RunInterceptors {
 
-  public static final List<Class<?>> ALL =
-      List.of(AroundCall.class, AroundFaultTolerance.class, AroundRun.class);
+  public static final List<Class<?>> ALL = List.of(
+      AroundCall.class, AroundFaultTolerance.class, WithinFaultTolerance.class, AroundRun.class);
 
   private static final String KEY = InterceptedCall.class.getName();
 
@@ -61,7 +61,23 @@ public final class RunInterceptors {
     @AroundInvoke
     public @Nullable Object intercept(InvocationContext invocation) throws Exception {
       return invocation.getContextData().get(KEY) instanceof InterceptedCall call
-          ? call.revealConflict(invocation)
+          ? call.aroundFaultTolerance(invocation)
+          : invocation.proceed();
+    }
+  }
+
+  /** Runs inside Fault Tolerance, and outside the interceptors for metrics and validation. */
+  @RunsTracked
+  @Interceptor
+  @Priority(Interceptor.Priority.PLATFORM_AFTER + 19)
+  public static class WithinFaultTolerance implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    @AroundInvoke
+    public @Nullable Object intercept(InvocationContext invocation) throws Exception {
+      return invocation.getContextData().get(KEY) instanceof InterceptedCall call
+          ? call.withinFaultTolerance(invocation)
           : invocation.proceed();
     }
   }

@@ -1,12 +1,8 @@
 package io.supervised.cdi.repetition;
 
-import io.supervised.Entities;
 import io.supervised.Stateful;
-import io.supervised.Supervisor;
 import io.supervised.UnitOfWork;
-import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.transaction.TransactionTracked;
-import io.supervised.cdi.transaction.UnitBeans;
 import jakarta.decorator.Decorator;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -73,11 +69,7 @@ public final class TrackedMethods {
       Method method = each.getJavaMember();
       List<String> bindings =
           bindings(Stream.concat(type.getAnnotations().stream(), each.getAnnotations().stream()));
-      if (!bindings.isEmpty()
-          && isBusinessMethod(bean, method)
-          && (bindings.stream().anyMatch(TrackedMethods::isFaultTolerance)
-              || usesEntities(type)
-              || UnitBeans.beginsUnit(bean, method))) {
+      if (!bindings.isEmpty() && isBusinessMethod(bean, method)) {
         tracked.add(method);
       }
     }
@@ -92,13 +84,6 @@ public final class TrackedMethods {
     return canIntercept(method.getModifiers())
         && method.getDeclaringClass() != Object.class
         && !(Stateful.class.isAssignableFrom(bean) && method.getName().matches("snapshot|restore"));
-  }
-
-  private static boolean usesEntities(AnnotatedType<?> type) {
-    return SupervisedAnnotations.of(type).isPresent()
-        || type.getFields().stream()
-            .map(field -> field.getJavaMember().getType())
-            .anyMatch(held -> held == Entities.class || held == Supervisor.class);
   }
 
   static boolean isFaultTolerance(String binding) {

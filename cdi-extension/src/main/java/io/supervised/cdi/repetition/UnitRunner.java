@@ -1,9 +1,14 @@
 package io.supervised.cdi.repetition;
 
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.OutcomeUnknownException;
+import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.transaction.KeyedUnit;
 import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.problem.Hazards;
+import io.supervised.engine.feature.unit.UnitScope;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
@@ -14,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the units of work of ordinary beans for an interceptor. Thread-safe. */
@@ -26,6 +32,7 @@ final class UnitRunner implements Serializable {
 
   private transient volatile @Nullable ClusterSupervisor supervisor;
   private transient volatile @Nullable KeyedUnits keyedUnits;
+  private transient volatile @Nullable ApplicationCode code;
 
   /** Rolls a unit back whose method has returned a failed future. */
   @SuppressWarnings("serial") // never leaves this class
@@ -47,7 +54,8 @@ final class UnitRunner implements Serializable {
     Class<?> bean = invocation.getTarget().getClass();
     Method method = invocation.getMethod();
     AtomicBoolean attempted = new AtomicBoolean();
-    try (OriginalArguments arguments = new OriginalArguments(invocation)) {
+    OriginalArguments arguments = new OriginalArguments(invocation, this::code);
+    try (arguments) {
       return supervisor().runUnit(bean, method, () -> {
         if (attempted.getAndSet(true)) {
           arguments.reset(hazards());
@@ -61,6 +69,11 @@ final class UnitRunner implements Serializable {
       });
     } catch (FailedResultException failed) {
       return failed.result;
+    } catch (Exception | Error failed) {
+      if (!(failed instanceof OutcomeUnknownException)) {
+        arguments.rollBackCaller();
+      }
+      throw failed;
     }
   }
 
@@ -70,7 +83,7 @@ final class UnitRunner implements Serializable {
       if (future instanceof CompletableFuture<?> stage && stage.isCompletedExceptionally()) {
         throw new FailedResultException(result);
       } else if (!future.isDone()) {
-        hazards().report(RepetitionLog.LOG.incompleteResult(RepetitionLog.nameOf(method)));
+        hazards().report(method, RepetitionLog.LOG.incompleteResult(RepetitionLog.nameOf(method)));
       }
     }
   }
@@ -79,9 +92,32 @@ final class UnitRunner implements Serializable {
   @Nullable
   Object runOnce(InvocationContext invocation, Callable<@Nullable Object> body) throws Exception {
     ForkingUnits.admitThreadsOf(invocation.getMethod());
+    checkStreams(invocation);
     Optional<KeyedUnit> keyed =
         keyedUnits().find(supervisor(), invocation.getTarget().getClass(), invocation.getMethod());
     return keyed.isEmpty() ? body.call() : keyed.get().run(invocation.getParameters(), body);
+  }
+
+  /** The deployment cannot know whether an argument will be a parallel stream. */
+  private void checkStreams(InvocationContext invocation) {
+    Object[] arguments = invocation.getParameters();
+    for (int at = 0; at < arguments.length; at++) {
+      if (arguments[at] instanceof BaseStream<?, ?> stream && stream.isParallel()) {
+        code().hazardOfParallelStream(invocation.getMethod(), at + 1).ifPresent(hazard -> {
+          hazards().report(invocation.getMethod(), hazard);
+          requireNonNull(UnitScope.current()).admitOtherThreads();
+        });
+      }
+    }
+  }
+
+  ApplicationCode code() {
+    ApplicationCode found = code;
+    if (found == null) {
+      found = container.createInstance().select(ApplicationCode.class).get();
+      code = found;
+    }
+    return found;
   }
 
   Hazards hazards() {

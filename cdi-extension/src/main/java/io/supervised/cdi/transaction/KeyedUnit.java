@@ -7,6 +7,7 @@ import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.call.KeyParameters;
 import io.supervised.engine.call.log.CallLog;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Receipt;
 import io.supervised.engine.child.ledger.StoredOutcomes;
@@ -75,7 +76,7 @@ public final class KeyedUnit {
       Object result = replay(
           new Receipt(key.digest(), 0, earlier.fingerprint(), ByteBuffer.wrap(earlier.result())),
           arguments);
-      unit.keyed(id, key, true);
+      unit.keyed(EntityType.UNIT_KEYS + "/" + id, key, true);
       return result;
     }
     @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
@@ -89,7 +90,7 @@ public final class KeyedUnit {
     }
     receipt.store(
         new UnitReceipt.Outcome(fingerprint, outcomes.write(result, null).array()));
-    unit.keyed(id, key, false);
+    unit.keyed(EntityType.UNIT_KEYS + "/" + id, key, false);
     return result;
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
@@ -14,6 +15,8 @@ import io.supervised.cdi.Application;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -22,15 +25,22 @@ import jakarta.interceptor.InvocationContext;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.eclipse.microprofile.faulttolerance.Asynchronous;
 import org.eclipse.microprofile.faulttolerance.Fallback;
+import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.junit.jupiter.api.Test;
 
 /** Each method of these beans is named after the way in which it is written. */
@@ -141,12 +151,18 @@ class CodeInspectionTest {
       return this;
     }
 
+    private void edit(Consumer<Polite> change) {
+      change.accept(this);
+    }
+
     public View ownMembers() {
       Polite self = this;
       self.add().add();
       List.of(1).forEach(each -> self.cents += each);
       Optional.empty().ifPresentOrElse(any -> {}, this::add);
       new Inner().add();
+      Optional.of(this).ifPresent(own -> own.cents++);
+      edit(own -> own.cents++);
       new Polite().add();
       return View.of(this);
     }
@@ -307,49 +323,151 @@ class CodeInspectionTest {
   }
 
   static class ParallelPayroll implements Payroll {
+    Polite account;
+
     @Override
     public void pay() {
-      IntStream.range(0, 2).parallel().forEach(each -> {});
+      IntStream.range(0, 2).parallel().forEach(each -> account.ownMembers());
     }
   }
 
-  static class Forking {
+  static class Threads {
+    Polite account;
+    ExecutorService executor;
+    Event<String> notices;
+    Event<Long> bonuses;
+
+    void inBackground(Runnable task) {
+      executor.execute(() -> task.run());
+    }
+
+    void onBonus(@ObservesAsync Long cents) {
+      account.ownMembers();
+    }
+  }
+
+  static class Forking extends Threads {
     Payroll payroll;
-    Executor executor;
+    final Runnable prepared = () -> account.ownMembers();
 
     @UnitOfWork
     public void stream() {
-      List.of(1).parallelStream().forEach(each -> {});
+      List.of(account).parallelStream().forEach(Polite::ownMembers);
+    }
+
+    @UnitOfWork
+    public long upstream() {
+      return Stream.of(account).map(Polite::ownMembers).parallel().count();
+    }
+
+    @UnitOfWork
+    public Map<Object, Long> collector(Iterable<Polite> all) {
+      return streamOf(all)
+          .collect(Collectors.groupingBy(Polite::ownMembers, Collectors.counting()));
+    }
+
+    private static Stream<Polite> streamOf(Iterable<Polite> all) {
+      return StreamSupport.stream(all.spliterator(), true);
     }
 
     @UnitOfWork
     public void stage() {
-      CompletableFuture.runAsync(() -> {}, executor).join();
+      CompletableFuture.runAsync(account::ownMembers, executor).join();
     }
 
     @UnitOfWork
     public void callback(CompletableFuture<Long> price) {
-      price.thenAccept(cents -> {}).join();
+      price.thenAccept(cents -> account.ownMembers()).join();
     }
 
     @UnitOfWork
-    public void task() {
-      executor.execute(() -> {});
+    public void field() {
+      executor.execute(prepared);
+    }
+
+    @UnitOfWork
+    public void wrapped() {
+      inBackground(account::ownMembers);
+    }
+
+    @UnitOfWork
+    public void collected() throws InterruptedException {
+      List<Callable<Object>> tasks = new ArrayList<>();
+      tasks.add(new Callable<>() {
+        @Override
+        public Object call() {
+          return account.ownMembers();
+        }
+      });
+      executor.invokeAll(tasks);
     }
 
     @UnitOfWork
     public void thread() {
-      List.of(new Thread(() -> {})).forEach(Thread::start);
+      List.of(new Thread(account::ownMembers)).forEach(Thread::start);
+    }
+
+    @UnitOfWork
+    public void event() {
+      bonuses.fireAsync(1L);
     }
 
     @UnitOfWork
     public void otherBean() {
       payroll.pay();
     }
+  }
+
+  static class Harmless extends Threads {
 
     @UnitOfWork
-    public void sequential() {
-      IntStream.range(0, 2).forEach(each -> {});
+    public void sequential(Iterable<Polite> all) {
+      StreamSupport.stream(all.spliterator(), false).forEach(Polite::ownMembers);
+    }
+
+    @UnitOfWork
+    public long computation(List<Polite> all) {
+      return all.stream().map(Polite::ownMembers).toList().parallelStream()
+          .mapToLong(Polite.View::cents)
+          .sum();
+    }
+
+    @UnitOfWork
+    public void logged(List<Object> log) {
+      Polite.View view = account.ownMembers();
+      inBackground(() -> log.add(view));
+      notices.fireAsync("paid");
+    }
+  }
+
+  static class Accepting extends Threads {
+
+    @UnitOfWork
+    public void accepted() {
+      count();
+    }
+
+    @AcceptUnsafe("SUPV08603")
+    private void count() {
+      List.of(1).forEach(each -> executor.execute(account::ownMembers));
+    }
+
+    @UnitOfWork
+    @AcceptUnsafe("SUPV08600")
+    public void otherId() {
+      executor.execute(account::ownMembers);
+    }
+
+    @UnitOfWork
+    @Asynchronous
+    @Timeout
+    @Fallback(fallbackMethod = "instead")
+    public CompletionStage<Long> replaced() {
+      return instead();
+    }
+
+    CompletionStage<Long> instead() {
+      return CompletableFuture.completedStage(0L);
     }
   }
 
@@ -454,7 +572,7 @@ class CodeInspectionTest {
 
   @Test
   void correct_code_is_not_reported() {
-    assertThat(hazardsOf(Polite.class, Whole.class)).isEmpty();
+    assertThat(hazardsOf(Polite.class, Whole.class, Harmless.class)).isEmpty();
   }
 
   @Test
@@ -482,12 +600,17 @@ class CodeInspectionTest {
 
   @Test
   void threads_that_a_unit_starts_are_found() {
-    assertThat(hazardsOf(Forking.class, ParallelPayroll.class))
+    assertThat(hazardsOf(Polite.class, Forking.class, ParallelPayroll.class))
         .containsExactlyInAnyOrder(
             "8603 stream",
             "8603 stage",
             "8603 callback",
-            "8603 task",
+            "8603 upstream",
+            "8603 collector",
+            "8603 field",
+            "8603 wrapped",
+            "8603 collected",
+            "8603 event",
             "8603 thread",
             "8603 otherBean");
   }
@@ -521,5 +644,11 @@ class CodeInspectionTest {
                 TestPorts.draw(), Map.of("supervised.strict", "true"), Nosy.class, Bank.class)
             .close())
         .hasMessageContainingAll("SUPV00108", "Nosy.privateMethod()", "SUPV08600", "Bank.direct()");
+  }
+
+  @Test
+  void an_accepted_finding_hides_no_other() {
+    assertThat(hazardsOf(Polite.class, Accepting.class))
+        .containsExactly("8603 otherId", "8608 replaced");
   }
 }

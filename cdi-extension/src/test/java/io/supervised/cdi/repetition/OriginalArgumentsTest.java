@@ -3,83 +3,251 @@ package io.supervised.cdi.repetition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.engine.base.problem.Hazards;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.GregorianCalendar;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 
-/** The containers of the JDK hide no change of an argument from a strict node. */
+/** A strict node resets what a method's code can change in its arguments, refuses what it cannot reset, and leaves the rest. */
 class OriginalArgumentsTest {
 
   static class Order {
+    final List<Order> siblings = new ArrayList<>();
+    final List<String> notes = new ArrayList<>();
     int open = 10;
 
-    public void pay() {
+    void pay() {
       open--;
+    }
+
+    List<String> notes() {
+      return notes;
+    }
+  }
+
+  interface Command {
+    void execute();
+  }
+
+  record Payment(Order order) implements Command {
+    @Override
+    public void execute() {
+      order.pay();
+    }
+  }
+
+  @SuppressWarnings("JavaUtilDate") // applications still pass it
+  static class Units {
+
+    void edit(Map.Entry<Order, Integer> line, Calendar due, Date paid, BitSet seats) {
+      line.getKey().pay();
+      line.setValue(0);
+      due.add(Calendar.DATE, 1);
+      paid.setTime(9);
+      seats.flip(0, 2);
+    }
+
+    void payValues(Map<String, Order> orders) {
+      orders.values().forEach(Order::pay);
+    }
+
+    void payReference(AtomicReference<Order> order) {
+      order.get().pay();
+    }
+
+    void payCollected(List<Order> orders) {
+      List<Order> due = new ArrayList<>();
+      orders.forEach(due::add);
+      for (Order each : due) {
+        each.pay();
+      }
+    }
+
+    void payGrouped(List<Order> orders) {
+      orders.stream()
+          .collect(Collectors.groupingBy(each -> each.open))
+          .forEach((open, group) -> group.get(0).pay());
+    }
+
+    void payAndRemove(List<Order> orders) {
+      Iterator<Order> each = orders.iterator();
+      each.next().notes().add("paid");
+      each.remove();
+    }
+
+    void execute(List<Command> commands) {
+      commands.forEach(Command::execute);
+    }
+
+    int payAndCount(Order order, Consumer<Order> listener) {
+      order.pay();
+      listener.accept(order);
+      List<Order> all = new ArrayList<>(order.siblings);
+      all.add(order);
+      return all.size() + order.notes.size();
+    }
+
+    void noteUnderLock(Order order) {
+      synchronized (order) {
+        order.notes.add("paid");
+      }
+    }
+
+    boolean advance(Matcher words) {
+      return words.find();
+    }
+
+    String wrap(Reader text) throws IOException {
+      return new BufferedReader(text).readLine();
+    }
+
+    boolean rewind(Matcher words) {
+      return words.reset().find();
+    }
+
+    String lookAt(Matcher words, Random random) {
+      return words.group() + random.nextInt();
     }
   }
 
   private final Order order = new Order();
 
-  private static void resetAfter(Object argument, Runnable change) {
-    InvocationContext call = (InvocationContext) Proxy.newProxyInstance(
-        Order.class.getClassLoader(),
-        new Class<?>[] {InvocationContext.class},
-        (proxy, asked, none) -> asked.getName().equals("getMethod")
-            ? Order.class.getMethod("pay")
-            : new Object[] {argument});
-    try (OriginalArguments arguments = new OriginalArguments(call)) {
-      change.run();
+  private static void repeat(String name, Object... arguments) {
+    repeat(() -> {}, name, arguments);
+  }
+
+  private static void repeat(Runnable byOthers, String name, Object... values) {
+    Method unit = ReflectionSupport.findMethods(
+            Units.class, each -> each.getName().equals(name), HierarchyTraversalMode.TOP_DOWN)
+        .get(0);
+    InvocationContext call =
+        fake(InvocationContext.class, asked -> asked.equals("getMethod") ? unit : values);
+    try (OriginalArguments arguments = new OriginalArguments(
+        call, () -> new ApplicationCode(fake(BeanManager.class, asked -> Set.of())))) {
+      ReflectionSupport.invokeMethod(unit, new Units(), values);
+      byOthers.run();
       arguments.reset(new Hazards(true));
     }
   }
 
-  @Test
-  void entries_and_calendars_are_reset() {
-    Map.Entry<Order, Integer> line = new AbstractMap.SimpleEntry<>(order, 7);
-    Calendar due = new GregorianCalendar(2020, Calendar.MAY, 9);
-    resetAfter(Map.entry(line, due), () -> {
-      order.pay();
-      line.setValue(0);
-      due.add(Calendar.DATE, 1);
-    });
-    assertThat(List.of(order.open, line.getValue(), due.get(Calendar.DATE)))
-        .containsExactly(10, 7, 9);
+  private static <T> T fake(Class<T> type, Function<String, Object> answers) {
+    return type.cast(Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, asked, any) -> answers.apply(asked.getName())));
   }
 
   @Test
   @SuppressWarnings("JavaUtilDate") // applications still pass it
-  void dates_and_bit_sets_are_reset() {
-    Date due = new Date(5);
+  void entries_dates_and_bit_sets_are_reset() {
+    Map.Entry<Order, Integer> line = new AbstractMap.SimpleEntry<>(order, 7);
+    Calendar due = new GregorianCalendar(2020, Calendar.MAY, 9);
+    Date paid = new Date(5);
     BitSet seats = BitSet.valueOf(new long[] {6});
-    resetAfter(List.of(due, seats), () -> {
-      due.setTime(9);
-      seats.flip(0, 2);
-    });
-    assertThat(due).hasTime(5);
+
+    repeat("edit", line, due, paid, seats);
+
+    assertThat(List.of(order.open, line.getValue(), due.get(Calendar.DATE)))
+        .containsExactly(10, 7, 9);
+    assertThat(paid).hasTime(5);
     assertThat(seats.toLongArray()).containsExactly(6);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"payCollected", "payGrouped", "payAndRemove"})
+  void an_element_is_reset_on_whichever_way_it_is_reached(String unit) {
+    List<Order> orders = new ArrayList<>(List.of(order));
+
+    repeat(unit, orders);
+
+    assertThat(orders).containsExactly(order);
+    assertThat(order.open).isEqualTo(10);
+    assertThat(order.notes).isEmpty();
+  }
+
   @Test
-  void a_change_within_a_thread_safe_container_is_refused() {
-    Map<String, Object> map = new ConcurrentHashMap<>(Map.of("order", order, "fee", 1));
-    for (Object container :
-        List.of(map, new AtomicReference<>(order), new CopyOnWriteArrayList<>(List.of(order)))) {
-      resetAfter(container, () -> {});
-      assertThatThrownBy(() -> resetAfter(container, order::pay))
-          .hasMessageStartingWith("SUPV08611");
-    }
-    assertThatThrownBy(() -> resetAfter(map, () -> map.put("fee", 0)))
-        .hasMessageStartingWith("SUPV08611");
+  void the_code_of_an_argument_counts() {
+    repeat("execute", List.of(new Payment(order)));
+
+    assertThat(order.open).isEqualTo(10);
+  }
+
+  @Test
+  void what_the_method_only_reads_keeps_the_changes_of_others() {
+    Order sibling = new Order();
+    order.siblings.add(sibling);
+
+    repeat(
+        () -> {
+          sibling.pay();
+          order.siblings.add(new Order());
+          order.notes.add("called");
+        },
+        "payAndCount",
+        order,
+        (Consumer<Order>) any -> {});
+
+    assertThat(List.of(order.open, sibling.open, order.siblings.size(), order.notes.size()))
+        .containsExactly(10, 9, 2, 1);
+  }
+
+  @Test
+  void a_change_of_what_other_threads_may_use_is_refused() {
+    repeat("payValues", Map.of("order", order));
+    assertThat(order.open).isEqualTo(10);
+
+    Map.<String, Object>of(
+            "payValues",
+            new ConcurrentHashMap<>(Map.of("order", order)),
+            "payReference",
+            new AtomicReference<>(order),
+            "payCollected",
+            new CopyOnWriteArrayList<>(List.of(order)),
+            "noteUnderLock",
+            order)
+        .forEach((unit, argument) -> assertThatThrownBy(() -> repeat(unit, argument), "%s", unit)
+            .hasMessageStartingWith("SUPV08611"));
+  }
+
+  @Test
+  void only_a_cursor_that_the_method_leaves_advanced_is_refused() {
+    Matcher words = Pattern.compile("\\w+").matcher("tea milk");
+
+    repeat("rewind", words);
+    repeat("lookAt", words, new Random(1));
+
+    assertThatThrownBy(() -> repeat("advance", words)).hasMessageStartingWith("SUPV08610");
+    assertThatThrownBy(() -> repeat("wrap", new StringReader("tea")))
+        .hasMessageStartingWith("SUPV08610");
   }
 }

@@ -114,6 +114,29 @@ class RepeatedRunsTest {
     }
   }
 
+  @InterceptorBinding
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Vetoed {}
+
+  /** Has the priority of Bean Validation, which checks results. */
+  @Vetoed
+  @Interceptor
+  @Priority(Interceptor.Priority.PLATFORM_AFTER + 800)
+  static class Veto {
+    @AroundInvoke
+    Object refuse(InvocationContext call) throws Exception {
+      throw new IllegalArgumentException("invalid: " + call.proceed());
+    }
+  }
+
+  @ApplicationScoped
+  static class Service {
+    @Twice
+    public void twice(Account own) {
+      body.accept(own);
+    }
+  }
+
   @SupervisedEntity
   public static class Account {
     @Inject
@@ -221,6 +244,25 @@ class RepeatedRunsTest {
       body.accept(this);
     }
 
+    public void alone() {
+      body.accept(this);
+    }
+
+    @Timeout(200)
+    @Fallback(fallbackMethod = "instead")
+    public void limitedAlone() {
+      body.accept(this);
+    }
+
+    public int fee() {
+      return cents + 3;
+    }
+
+    public void pay(Account payee) {
+      cents--;
+      payee.add(1);
+    }
+
     void instead() {
       cents += 1;
     }
@@ -317,6 +359,43 @@ class RepeatedRunsTest {
       then.accept(stub);
     }
 
+    @UnitOfWork
+    public void transfer(Account payer, Account payee) {
+      payer.add(-10);
+      payer.remind(UUID.randomUUID().toString());
+      payee.add(10);
+    }
+
+    @UnitOfWork
+    public void payAll(Stream<Account> payees) {
+      payees.forEach(payee -> payee.add(1));
+    }
+
+    @UnitOfWork
+    @Timeout(200)
+    @Fallback(fallbackMethod = "skip")
+    public void optional(Account own) {
+      body.accept(own);
+    }
+
+    void skip(Account own) {}
+
+    @UnitOfWork
+    @Vetoed
+    @Fallback(fallbackMethod = "instead")
+    public void vetoed(Account own) {
+      body.accept(own);
+    }
+
+    @UnitOfWork
+    @Asynchronous
+    @Timeout(300)
+    @Retry(jitter = 0, maxRetries = 100)
+    public CompletionStage<Boolean> laterInTime(Account own) {
+      body.accept(own);
+      return CompletableFuture.completedStage(true);
+    }
+
     void instead(Account own) {
       own.add(1);
     }
@@ -327,7 +406,8 @@ class RepeatedRunsTest {
     application = WithFaultTolerance.start(
         false,
         Bank.class.getClassLoader(),
-        Stream.of(Account.class, Bank.class, BoundRepeater.class, Fee.class));
+        Stream.of(
+            Account.class, Bank.class, BoundRepeater.class, Fee.class, Veto.class, Service.class));
     accounts = application.supervisor().entities(Account.class);
     bank = application.get(Bank.class);
     threads = Executors.newCachedThreadPool();
@@ -649,19 +729,118 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void any_other_thread_that_the_unit_waits_for_fails_it() {
-    AtomicReference<Account> leaked = new AtomicReference<>();
-    Runnable elsewhere = () -> CompletableFuture.runAsync(() -> leaked.get().add(1), threads)
-        .exceptionally(ignored -> null)
-        .join();
-    assertThatThrownBy(() -> bank.run(() -> {
-          leaked.set(accounts.get(id));
-          other.add(-1);
-          elsewhere.run();
-        }))
-        .hasMessageStartingWith("SUPV08230");
+  void a_participant_can_use_a_stub_of_a_unit_with_threads() {
+    other.add(0);
+
+    bank.payOnOtherThread(id, stub -> accounts.get("other " + id).pay(stub));
+
+    assertBalances(3, -1);
+  }
+
+  @Test
+  void a_parallel_stream_as_an_argument_is_reported() {
+    bank.payAll(Stream.of(own));
+    assertThat(application.supervisor().hazards().problems().toString()).doesNotContain("payAll");
+
+    bank.payAll(Stream.of(own).parallel());
+
+    assertThat(application.supervisor().hazards().problems().toString())
+        .containsPattern("SUPV08603: [^,]*payAll");
+  }
+
+  @Test
+  void an_entity_that_passes_itself_to_a_unit_is_rolled_back_with_each_attempt() {
+    body = account -> {
+      account.add(100);
+      withConflict(() -> bank.transfer(account, other));
+      withConflict(() -> bank.run(() -> {
+        account.cents--;
+        other.add(1);
+      }));
+      assertThatThrownBy(() -> bank.with(account, payer -> {
+            payer.add(-50);
+            other.refuse();
+          }))
+          .hasMessage("refused");
+    };
+
+    own.alone();
+
+    assertBalances(89, 11);
+    assertThat(own.reminders()).isOne();
+  }
+
+  @Test
+  void a_run_that_has_called_only_a_getter_or_has_been_refused_is_undone() {
+    body = account -> {
+      account.add(other.fee());
+      if (runs.incrementAndGet() == 1) {
+        other.refuse();
+      }
+    };
+
+    own.retriedAlone();
+
+    assertBalances(3, 0);
+  }
+
+  @Test
+  void the_interceptor_of_a_service_without_entities_is_noticed() {
+    bank.run(() -> application.get(Service.class).twice(own));
+
+    assertBalances(-10, 10);
+  }
+
+  private static void swallowInterrupt() {
+    while (!Thread.interrupted()) {
+      LockSupport.park();
+    }
+  }
+
+  @Test
+  void a_run_that_swallows_its_timeout_never_commits_with_its_fallback() {
     assertBalances(0, 0);
-    elsewhere.run();
+    body = account -> {
+      account.add(10);
+      swallowInterrupt();
+    };
+    assertThatThrownBy(own::limitedAlone).hasMessageStartingWith("SUPV08618");
+    bank.optional(own);
+    assertBalances(0, 0);
+
+    body = account -> swallowInterrupt();
+    own.limitedAlone();
+    bank.limited(own);
+    assertBalances(2, 0);
+  }
+
+  @Test
+  void a_run_that_an_inner_interceptor_fails_afterwards_is_undone() {
+    runs.set(1);
+
+    bank.vetoed(own);
+
     assertBalances(1, 0);
+  }
+
+  @Test
+  void an_asynchronous_run_does_not_commit_after_its_timeout() {
+    CompletableFuture<Boolean> answered = new CompletableFuture<>();
+    long aborts = application.supervisor().unitCounts().orElseThrow().aborts();
+    body = account -> {
+      if (runs.incrementAndGet() == 1) {
+        answered.join();
+      }
+      account.add(10);
+    };
+
+    assertThat(bank.laterInTime(own)).succeedsWithin(TestTimeouts.SOON);
+    answered.complete(true);
+
+    await()
+        .atMost(TestTimeouts.SOON)
+        .until(() -> application.supervisor().unitCounts().orElseThrow().aborts()
+            >= aborts + runs.get() - 1);
+    assertBalances(10, 0);
   }
 }

@@ -180,6 +180,29 @@ class KeysOfUnitsTest {
   }
 
   @Test
+  void a_repetition_of_whole_units_can_add_entities() {
+    Account last = accounts.get("last " + key);
+    units.run(() -> transfer(key, seller));
+    units.run(() -> {
+      other.addOnce(key, 5);
+      transfer(key, seller);
+    });
+    assertConflict(
+        "SUPV08252",
+        () -> units.run(() -> {
+          other.addOnce(key, 5);
+          transfer(key, last);
+        }));
+    units.run(() -> {
+      transfer(key, seller);
+      Stream.of(other, last).forEach(each -> each.addOnce(key, 5));
+    });
+
+    assertThat(balances()).containsExactly(-1, 1, 5);
+    assertThat(last.cents()).isEqualTo(5);
+  }
+
+  @Test
   void a_batch_skips_whole_transfers_and_is_reported() {
     units.run(() -> transfer("first", seller));
     units.run(() -> {

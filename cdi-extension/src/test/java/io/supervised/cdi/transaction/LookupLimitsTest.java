@@ -19,9 +19,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lookups keep the results that they had before they joined units of work. */
+@ParameterizedClass
+@ValueSource(ints = {6, 7})
 class LookupLimitsTest {
+
+  /** At format level 6, each lookup takes a lock. */
+  @Parameter
+  int level;
 
   @SupervisedEntity(passivateAfter = "1s", expireAfter = "1h")
   static class Hold {
@@ -46,7 +55,11 @@ class LookupLimitsTest {
 
   private Desk start() {
     node = Application.start(
-        TestPorts.draw(), Map.of("supervised.segments", "4"), Hold.class, Desk.class);
+        TestPorts.draw(),
+        Map.of(
+            "supervised.segments", "4", "supervised.cluster.format-level", String.valueOf(level)),
+        Hold.class,
+        Desk.class);
     holds = node.supervisor().entities(Hold.class);
     return node.get(Desk.class);
   }
@@ -54,13 +67,6 @@ class LookupLimitsTest {
   @AfterEach
   void stop() {
     node.close();
-  }
-
-  private void assertReported() {
-    assertThat(node.supervisor().hazards().problems())
-        .singleElement()
-        .asString()
-        .contains("SUPV08250");
   }
 
   @Test
@@ -71,7 +77,9 @@ class LookupLimitsTest {
       holds.get("last").add();
     });
     assertThat(holds.ids()).containsExactly("last");
-    assertReported();
+    assertThat(node.supervisor().hazards().problems())
+        .hasSize(level == 6 ? 1 : 0)
+        .allMatch(problem -> problem.toString().contains("SUPV08250"));
   }
 
   @Test

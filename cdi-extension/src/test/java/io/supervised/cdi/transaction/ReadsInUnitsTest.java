@@ -29,21 +29,31 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lookups, queries and durable events in units of work, on a lenient and a strict node of one cluster. */
+/**
+ * Lookups, queries and durable events in units of work, on a lenient and a strict node of one cluster. At
+ * format level 6, each lookup takes the lock that it otherwise takes only after failed checks.
+ */
 @Tag("nodes")
 @Tag("gate")
 @Tag("proves:units")
+@ParameterizedClass
+@ValueSource(ints = {6, 7})
 class ReadsInUnitsTest {
 
   private static final Map<String, Consumer<Account>> BODIES = new ConcurrentHashMap<>();
@@ -51,6 +61,9 @@ class ReadsInUnitsTest {
   private static final Map<String, HostedChild> STARTED = new ConcurrentHashMap<>();
   private static Application lenient;
   private static Application strict;
+
+  @Parameter
+  int level;
 
   private final String id = UUID.randomUUID().toString();
   private final Entities<Account> accounts = strict.supervisor().entities(Account.class);
@@ -141,18 +154,22 @@ class ReadsInUnitsTest {
     }
   }
 
-  @BeforeAll
-  static void start() {
+  @BeforeParameterizedClassInvocation
+  static void start(int level) {
+    OBSERVED.clear();
+    STARTED.clear();
     int port = TestPorts.draw();
-    lenient = start(port, false);
-    strict = start(port, true);
+    lenient = start(port, level, false);
+    strict = start(port, level, true);
     await().atMost(SOON).until(strict.supervisor()::isBalanced);
   }
 
-  private static Application start(int port, boolean refuses) {
+  private static Application start(int port, int level, boolean refuses) {
     return Application.start(
         port,
         Map.of(
+            "supervised.cluster.format-level",
+            String.valueOf(level),
             "supervised.node.name",
             "node-" + refuses,
             "supervised.strict",
@@ -168,7 +185,7 @@ class ReadsInUnitsTest {
         Bank.class);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     strict.close();
     lenient.close();
@@ -232,7 +249,8 @@ class ReadsInUnitsTest {
     bank.run(() -> {
       accounts.get(id).add(1);
       assertThat(accounts.ifExists(id + "x")).isEmpty();
-      STARTED.get(id + "x").endForReload();
+      assertThat(STARTED.containsKey(id + "x")).isEqualTo(level == 6);
+      Optional.ofNullable(STARTED.get(id + "x")).ifPresent(HostedChild::endForReload);
     });
     assertThat(accounts.ifExists(id + "x")).isEmpty();
     accounts.get(id + "x").open(2);
@@ -262,6 +280,10 @@ class ReadsInUnitsTest {
       assertThat(others.ifExists("invalid")).isEmpty();
       others.get(id).open(1);
     });
+    if (level > 6) {
+      assertThat(STARTED).doesNotContainKey("invalid");
+      return;
+    }
     assertReported("SUPV08250");
     assertThatThrownBy(() -> bank.run(() -> {
           accounts.get(id).add(1);
@@ -279,8 +301,9 @@ class ReadsInUnitsTest {
     assertThatThrownBy(() -> lenient.get(Bank.class).run(() -> {
           others.get(id).open(1);
           others.ifExists("unavailable");
+          throw new CancellationException("the lookup has needed no lock");
         }))
-        .isInstanceOf(ActivationFailedException.class);
+        .isInstanceOf(level == 6 ? ActivationFailedException.class : CancellationException.class);
     assertThat(others.ifExists(id)).isEmpty();
   }
 

@@ -19,6 +19,14 @@ class Journal {
     private static final long serialVersionUID = 1L;
   }
 
+  /** What a lookup sees. */
+  record Content(List<Long> items, long balance) {
+
+    static Content of(Entities<Journal> journals, String id) {
+      return journals.read(id, Content.class).orElse(new Content(List.of(), 0));
+    }
+  }
+
   @Inject
   Entities<Journal> journals;
 
@@ -65,7 +73,9 @@ class Journal {
   List<List<Long>> perform(long item, List<Step> steps, boolean rejects) {
     List<List<Long>> seen = new ArrayList<>();
     seen.add(steps.get(0).appends() ? append(item) : items());
-    if (steps.size() > 1) {
+    if (steps.size() == 2 && !steps.get(1).appends() && !rejects) {
+      seen.add(Content.of(journals, steps.get(1).journal()).items());
+    } else if (steps.size() > 1) {
       seen.addAll(journals
           .get(steps.get(1).journal())
           .perform(item, List.copyOf(steps.subList(1, steps.size())), rejects));

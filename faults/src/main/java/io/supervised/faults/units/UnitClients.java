@@ -147,8 +147,11 @@ class UnitClients implements AppCommands {
           switch (random.nextInt(16)) {
             case 0 ->
               write("total "
-                  + inUnit(() ->
-                      accounts().mapToLong(id -> journals.get(id).balance()).sum()));
+                  + inUnit(() -> accounts()
+                      .mapToLong(id -> random.nextInt(4) == 0
+                          ? journals.get(id).balance()
+                          : Journal.Content.of(journals, id).balance())
+                      .sum()));
             case 1, 2, 3, 4 -> transfer(random);
             default -> useLists(random);
           }
@@ -223,7 +226,15 @@ class UnitClients implements AppCommands {
       List<List<Long>> seen = new ArrayList<>();
       for (Step step : steps) {
         Journal journal = journals.get(step.journal());
-        seen.add(step.appends() ? journal.append(id) : journal.items());
+        // A single step runs without a unit, where a read can lag behind a commit.
+        if (steps.size() > 1 && id % 2 == 0) {
+          seen.add(Journal.Content.of(journals, step.journal()).items());
+          if (step.appends()) {
+            var unused = journal.append(id);
+          }
+        } else {
+          seen.add(step.appends() ? journal.append(id) : journal.items());
+        }
       }
       if (rejects) {
         throw new Journal.Rejected();

@@ -1,6 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.NoSuchChildException;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.RecordedCall;
 import io.supervised.engine.call.frame.CallHeaders;
@@ -8,6 +9,7 @@ import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.call.monitor.CallTimer;
 import io.supervised.engine.call.monitor.CallerCounts;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.Method;
@@ -86,11 +88,11 @@ public record CallRouter(
       throws Throwable {
     OutgoingCall request = request(child, plan(type, method), arguments, within);
     if (request.plan().oneWay()) {
-      cast(request);
+      cast(request, type, method);
       return null;
     }
     return request.plan().returnsStage()
-        ? AsyncTypes.asResultOf(method, () -> callAsync(request, method, result -> result))
+        ? AsyncTypes.asResultOf(method, () -> callAsync(request, type, method, result -> result))
         : call(request, type, method);
   }
 
@@ -131,6 +133,19 @@ public record CallRouter(
       throw thrown;
     } finally {
       recordCompletion(timer, child, method, failure);
+      if (failure == null || failure instanceof OutcomeUnknownException) {
+        recordEffect(request, type, method);
+      }
+    }
+  }
+
+  private void recordEffect(OutgoingCall request, Class<?> type, Method method) {
+    OutsideEffects effects = OutsideEffects.current();
+    if (effects != null
+        && !LocalCallContext.isInternal(request.child())
+        && !sender.hasKey(request)
+        && sender.filters().stream().noneMatch(OutgoingFilter::defersCommit)) {
+      effects.recordCall(new OutsideEffects.Callee(type, method));
     }
   }
 
@@ -154,17 +169,18 @@ public record CallRouter(
       @Nullable Object[] arguments,
       @Nullable Duration within) {
     return callAsync(
-        request(child, plan(type, method), arguments, within), method, result -> result);
+        request(child, plan(type, method), arguments, within), type, method, result -> result);
   }
 
   /** Maps the result without a dependent stage, which could not withdraw the call and would wrap its exception. */
   CompletableFuture<@Nullable Object> callAsync(
-      OutgoingCall request, Method method, UnaryOperator<@Nullable Object> mapping) {
+      OutgoingCall request, Class<?> type, Method method, UnaryOperator<@Nullable Object> mapping) {
     String child = request.child();
     CallTimer timer = CallTimer.begin();
     PendingCall call;
     try {
       call = sender.start(request, false);
+      recordEffect(request, type, method);
     } catch (RuntimeException refused) {
       recordCompletion(timer, child, method, refused);
       throw refused;
@@ -183,10 +199,11 @@ public record CallRouter(
   }
 
   /** Makes a one-way call; a failure is logged. */
-  void cast(OutgoingCall request) {
+  void cast(OutgoingCall request, Class<?> type, Method method) {
     String child = request.child();
     boolean unlimited = request.within() == null && request.plan().deadline() == null;
     PendingCall call = sender.start(request, unlimited);
+    recordEffect(request, type, method);
     var unused = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }
 

@@ -187,7 +187,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     UnaryOperator<@Nullable Object> mapping =
         value -> query.ignoresResult() ? query.ownValue() : value;
     CompletableFuture<@Nullable Object> result = guarded(() -> router.callAsync(
-        router.request(name, plan, recorded.args(), within), recorded.method(), mapping));
+        router.request(name, plan, recorded.args(), within), type(), recorded.method(), mapping));
     if (!query.ignoresResult() && plan.returnsStage()) {
       // The result is the stage itself, or a Uni of this one call.
       return CompletableFuture.completedStage(
@@ -205,6 +205,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     UnaryOperator<@Nullable Object> dropping = value -> null;
     CompletionStage<?> ended = guarded(() -> router.callAsync(
         router.request(name, router.plan(type(), method), recorded.args(), within),
+        type(),
         method,
         dropping));
     return (CompletionStage<Void>) ended;
@@ -310,7 +311,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   private void cast(CallRouter router, Method method, @Nullable Object[] arguments) {
     guarded(() -> {
-      router.cast(router.request(name, router.plan(type(), method), arguments, within));
+      router.cast(
+          router.request(name, router.plan(type(), method), arguments, within), type(), method);
       return true;
     });
   }

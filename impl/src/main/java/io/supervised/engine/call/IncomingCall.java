@@ -166,6 +166,11 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     return arrival.blocking() && local.now() - queuedAt < (arrival.deadline() - queuedAt) / 10;
   }
 
+  @Override
+  public boolean keepsItsPlace() {
+    return !arrival.blocking();
+  }
+
   /** Refuses the call unless the node has memory for it behind that many others. */
   boolean fitsBehind(int waiting) {
     boolean fits = !remote || node.load.admits(arrival.child(), waiting, arrival.size());

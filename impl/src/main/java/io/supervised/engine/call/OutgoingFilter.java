@@ -16,6 +16,11 @@ public interface OutgoingFilter {
   /** Throws if the running task may not cause an effect that bypasses {@link #call}, such as a one-way call. */
   default void checkEffect(Supplier<String> description) {}
 
+  /** Whether the calls of the running task take effect only with a later commit. */
+  default boolean defersCommit() {
+    return false;
+  }
+
   /** The later filters, and then the child. */
   @FunctionalInterface
   interface Next {

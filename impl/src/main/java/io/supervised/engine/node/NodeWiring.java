@@ -142,7 +142,7 @@ public final class NodeWiring {
   final CurrentChild currentChild = new CurrentChild();
   final NodeNameValidator membership;
   final PlacementFeed placement;
-  final OperationContext operations;
+  public final OperationContext operations;
   final Optional<EventHistorySync> historySync;
   final NodeMonitor monitor;
   final EffectPerformer effects;

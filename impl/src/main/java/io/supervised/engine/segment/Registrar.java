@@ -4,6 +4,7 @@ import io.supervised.ByReference;
 import io.supervised.ClusterNode;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
+import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.DesiredState;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that the holder of a segment performs on its names for users. It is called like a child, under a name
@@ -27,7 +29,7 @@ import java.util.concurrent.CompletionStage;
 public interface Registrar {
 
   /** The names of the frequent requests whose arguments and replies are so cheap to encode that any thread may handle them. */
-  Set<String> BRIEF = Set.of("terminate", "delete", "find", "read");
+  Set<String> BRIEF = Set.of("terminate", "delete", "find", "read", "observe");
 
   /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);
@@ -56,6 +58,9 @@ public interface Registrar {
 
   /** As {@link #find}, with the last committed state of the child, once all members have that, as {@link Committed#encoded}. */
   CompletionStage<byte[]> read(String child);
+
+  /** As {@link #read}, for a caller that checks the answer later, as {@link Observed#encoded}. Needs format level 7. */
+  CompletionStage<byte[]> observe(String child, boolean withState);
 
   /** Scans the entities whose names hash to this segment, and replies once all members have the states that it has read. */
   CompletionStage<SegmentMatches> select(Selection selection);
@@ -210,8 +215,7 @@ public interface Registrar {
     /** The wire format. An array spares both nodes a mapping by field. */
     public byte[] encoded() {
       return WireOutput.encode(out -> {
-        out.writeText(reply.kind().name());
-        out.writeText(reply.detail());
+        writeReply(reply, out);
         out.writeInt(state.version());
         out.writeBytes(state.bytes());
       });
@@ -227,8 +231,38 @@ public interface Registrar {
       return WireInput.decode(bytes, Committed::readReply);
     }
 
+    private static void writeReply(Reply reply, WireOutput out) {
+      out.writeText(reply.kind().name());
+      out.writeText(reply.detail());
+    }
+
     private static Reply readReply(WireInput in) throws IOException {
       return new Reply(Kind.valueOf(in.readText()), in.readText());
+    }
+  }
+
+  /**
+   * The result of {@link #observe}.
+   *
+   * @param observation null unless the child is absent, or its record is known
+   */
+  record Observed(Reply reply, @Nullable Observation observation) {
+
+    /** The wire format, which begins as that of {@link Committed}. */
+    public byte[] encoded() {
+      return WireOutput.encode(out -> {
+        Committed.writeReply(reply, out);
+        if (observation != null) {
+          observation.write(out);
+        }
+      });
+    }
+
+    public static Observed decoded(byte[] bytes) {
+      return WireInput.decode(
+          bytes,
+          in -> new Observed(
+              Committed.readReply(in), in.remaining() == 0 ? null : Observation.read(in)));
     }
   }
 

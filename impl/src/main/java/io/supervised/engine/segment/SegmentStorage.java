@@ -1,5 +1,6 @@
 package io.supervised.engine.segment;
 
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.registry.ChildEntry;
@@ -76,6 +77,9 @@ public interface SegmentStorage {
    * have that record; empty if the holder must be asked again, and exceptionally if the record is lost or unreadable.
    */
   CompletionStage<Optional<Snapshot>> readCommitted(String child, ChildEntry entry);
+
+  /** The revision of the record that {@link #readCommitted} gives in the same task; empty without an activation. */
+  Optional<StateRevisions.Revision> revisionOf(String child);
 
   /** The part that a feature keeps for the segment. Throws if that feature is not installed. */
   <P> P part(Class<P> type);

@@ -39,7 +39,7 @@ class CallGoldenTest {
   private static final CallId CALL = new CallId(5, 6);
   private static final Bytes CONTENT = Bytes.of(new byte[] {7, 8});
   private static final JoinedCall JOINED =
-      new JoinedCall(new UnitId("account/a", 9, new UUID(10, 11), 12), false, 13);
+      new JoinedCall(new UnitId("account/a", 9, new UUID(10, 11), 12), false, 13, false);
 
   record Total(long cents) {}
 

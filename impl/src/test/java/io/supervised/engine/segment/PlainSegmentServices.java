@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.Token;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.EntityRecord;
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -211,5 +212,10 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   @Override
   default Set<Token> localGrants() {
     return new HashSet<>();
+  }
+
+  @Override
+  default Optional<StateRevisions.Revision> revisionOf(String child) {
+    return Optional.empty();
   }
 }

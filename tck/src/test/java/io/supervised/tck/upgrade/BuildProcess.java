@@ -13,7 +13,6 @@ import java.util.List;
 /** A {@link BuildNode} in a process of its own. */
 final class BuildProcess implements AutoCloseable {
 
-  /** This build has the same level until its first format change. */
   static final int PREVIOUS_LEVEL = 6;
 
   /** The first port and the folder for the logs of the nodes of one cluster. */

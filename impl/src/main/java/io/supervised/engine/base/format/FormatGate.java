@@ -13,7 +13,7 @@ public interface FormatGate {
   int BASELINE = 6;
 
   /** The level of this release. A format names its own level, never this constant. */
-  int CURRENT = 6;
+  int CURRENT = 7;
 
   int level();
 

@@ -1,10 +1,14 @@
 package io.supervised.engine.base.problem;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.engine.problem.Problem;
+import java.lang.reflect.Executable;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
@@ -18,6 +22,7 @@ public final class Hazards {
   private static final Logger LOG = Logger.getLogger("io.supervised.cdi");
 
   private final boolean strict;
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
   private final Map<String, Problem> reported = new ConcurrentSkipListMap<>();
 
   public Hazards(boolean strict) {
@@ -33,6 +38,26 @@ public final class Hazards {
    */
   public void report(String message) {
     report("unsafe-code", message, IllegalStateException::new);
+  }
+
+  /** As {@link #report(String)}, unless the method accepts the hazard. */
+  public void report(Executable place, String message) {
+    if (!accepts(place, message)) {
+      report(message);
+    }
+  }
+
+  /** Whether a method lists the id of a message in its {@link AcceptUnsafe}. */
+  public static boolean accepts(Executable place, String message) {
+    AcceptUnsafe accepted = place.getAnnotation(AcceptUnsafe.class);
+    return accepted != null && List.of(accepted.value()).contains(message.split(":", 2)[0]);
+  }
+
+  /** Logs a warning once for code that is often right, and that a strict node therefore runs too. */
+  public void warn(Executable place, String message) {
+    if (!accepts(place, message) && warned.add(message)) {
+      LOG.warn(message);
+    }
   }
 
   /** As {@link #report}, for a difference between two releases. A strict node throws the given refusal. */

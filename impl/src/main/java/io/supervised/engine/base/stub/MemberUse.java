@@ -15,19 +15,24 @@ public record MemberUse(Step step, List<Set<Step>> operands, boolean caught) {
 
   /** What an instruction does. */
   public enum Kind {
-    /** Stands for a parameter, whose index is the member. The receiver counts as the first one. */
+    /** Stands for the parameter with the index of the step. The receiver counts as the first one. */
     PARAMETER,
     /** Creates an object, or loads null. */
     NEW,
     READ,
     WRITE,
-    /** Calls a method that depends on the receiver's class. */
+    /**
+     * Calls a method that depends on the receiver's class. The accesses to arrays and monitors count as the methods
+     * {@code get}, {@code set} and {@code lock} without an owner.
+     */
     CALL,
     /** Calls a static method, a constructor or the method of a superclass. */
     DIRECT_CALL,
     /** Creates a lambda or a method reference. */
     LAMBDA,
     RETURN,
+    /** Loads 0 or false. */
+    ZERO,
     OTHER
   }
 
@@ -36,6 +41,7 @@ public record MemberUse(Step step, List<Set<Step>> operands, boolean caught) {
    *
    * @param owner the internal name of the class through which it uses a member
    * @param member the name of a field, or the name and descriptor of a method
+   * @param index tells equal instructions of one method apart
    */
-  public record Step(Kind kind, String owner, String member) {}
+  public record Step(Kind kind, String owner, String member, int index) {}
 }

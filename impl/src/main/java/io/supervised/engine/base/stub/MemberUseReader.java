@@ -24,6 +24,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
@@ -93,10 +94,13 @@ public final class MemberUseReader {
       Frame<SourceValue> frame = frames[index];
       AbstractInsnNode at = method.instructions.get(index);
       Step step = stepOf(at);
-      if (frame != null && step.kind() != Kind.OTHER && step.kind() != Kind.NEW) {
+      if (frame != null
+          && step.kind() != Kind.OTHER
+          && step.kind() != Kind.NEW
+          && step.kind() != Kind.ZERO) {
         List<Set<Step>> operands = IntStream.range(
                 frame.getStackSize() - operandsOf(at), frame.getStackSize())
-            .mapToObj(slot -> frame.getStack(slot).insns.stream().map(MemberUseReader::stepOf))
+            .mapToObj(slot -> frame.getStack(slot).insns.stream().map(this::stepOf))
             .map(origins -> origins.collect(Collectors.toSet()))
             .toList();
         uses.add(new MemberUse(step, operands, isCaught(index)));
@@ -105,9 +109,10 @@ public final class MemberUseReader {
     return uses;
   }
 
-  private static Step stepOf(AbstractInsnNode at) {
+  private Step stepOf(AbstractInsnNode at) {
     Kind kind = switch (at.getOpcode()) {
-      case Opcodes.NEW, Opcodes.ACONST_NULL -> Kind.NEW;
+      case Opcodes.NEW, Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.ACONST_NULL -> Kind.NEW;
+      case Opcodes.ICONST_0 -> Kind.ZERO;
       case Opcodes.GETFIELD -> Kind.READ;
       case Opcodes.PUTFIELD -> Kind.WRITE;
       case Opcodes.INVOKEVIRTUAL, Opcodes.INVOKEINTERFACE -> Kind.CALL;
@@ -115,18 +120,30 @@ public final class MemberUseReader {
       case Opcodes.ARETURN -> Kind.RETURN;
       default -> Kind.OTHER;
     };
-    if (at instanceof FieldInsnNode field) {
-      return new Step(kind, field.owner, field.name);
-    } else if (at instanceof MethodInsnNode call) {
-      return new Step(kind, call.owner, call.name + call.desc);
-    } else if (at instanceof InvokeDynamicInsnNode lambda
-        && lambda.bsm.getOwner().endsWith("/LambdaMetafactory")) {
-      Handle body = (Handle) lambda.bsmArgs[1];
-      return new Step(Kind.LAMBDA, body.getOwner(), body.getName() + body.getDesc());
-    } else if (at instanceof VarInsnNode parameter && at.getOpcode() == Opcodes.NOP) {
-      return new Step(Kind.PARAMETER, "", Integer.toString(parameter.var));
+    if (at instanceof VarInsnNode parameter && at.getOpcode() == Opcodes.NOP) {
+      return new Step(Kind.PARAMETER, "", "", parameter.var);
     }
-    return new Step(kind, "", "");
+    int index = method.instructions.indexOf(at);
+    Handle body = MethodCode.lambdaBody(at);
+    if (at instanceof FieldInsnNode field) {
+      return new Step(kind, field.owner, field.name, index);
+    } else if (at instanceof MethodInsnNode call) {
+      return new Step(kind, call.owner, call.name + call.desc, index);
+    } else if (body != null) {
+      return new Step(Kind.LAMBDA, body.getOwner(), body.getName() + body.getDesc(), index);
+    } else if (storesElement(at)) {
+      return new Step(Kind.CALL, "", "set", index);
+    }
+    return switch (at.getOpcode()) {
+      case Opcodes.AALOAD -> new Step(Kind.CALL, "", "get", index);
+      case Opcodes.MONITORENTER -> new Step(Kind.CALL, "", "lock", index);
+      case Opcodes.NEW -> new Step(kind, ((TypeInsnNode) at).desc, "", index);
+      default -> new Step(kind, "", "", index);
+    };
+  }
+
+  private static boolean storesElement(AbstractInsnNode at) {
+    return at.getOpcode() >= Opcodes.IASTORE && at.getOpcode() <= Opcodes.SASTORE;
   }
 
   private static int operandsOf(AbstractInsnNode at) {
@@ -134,8 +151,10 @@ public final class MemberUseReader {
       return Type.getArgumentCount(call.desc) + (at.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1);
     } else if (at instanceof InvokeDynamicInsnNode lambda) {
       return Type.getArgumentCount(lambda.desc);
+    } else if (storesElement(at)) {
+      return 3;
     }
-    return at.getOpcode() == Opcodes.PUTFIELD ? 2 : 1;
+    return at.getOpcode() == Opcodes.PUTFIELD || at.getOpcode() == Opcodes.AALOAD ? 2 : 1;
   }
 
   private boolean isCaught(int index) {

@@ -12,12 +12,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** The instructions of one method, read from its class file. */
 public final class MethodCode {
@@ -31,7 +34,7 @@ public final class MethodCode {
   /** The bytecode index of each of the {@link #instructions}. */
   private final List<Integer> positions = new ArrayList<>();
 
-  private MethodCode(byte[] bytes, String signature) {
+  MethodCode(byte[] bytes, String signature, int parsingOptions) {
     method = new MethodNode(0, "", signature.substring(signature.indexOf('(')), null, null);
     file = new ClassReader(bytes) {
       @Override
@@ -47,13 +50,13 @@ public final class MethodCode {
             return signature.equals(name + type) ? method : null;
           }
         },
-        ClassReader.SKIP_DEBUG);
+        parsingOptions);
   }
 
   /** Finds a method by name and descriptor; empty if its class file is unreadable, or has no code for it. */
   public static Optional<MethodCode> of(Class<?> owner, String signature) {
     try {
-      return Optional.of(new MethodCode(classFile(owner), signature))
+      return Optional.of(new MethodCode(classFile(owner), signature, ClassReader.SKIP_DEBUG))
           .filter(code -> !code.positions.isEmpty());
     } catch (IOException | RuntimeException unreadable) {
       return Optional.empty(); // the caller reports it
@@ -85,6 +88,26 @@ public final class MethodCode {
 
   int positionOf(AbstractInsnNode instruction) {
     return positions.get(instructions().indexOf(instruction));
+  }
+
+  /** The generic signature of the local variable that an instruction assigns, if the class file has one. */
+  Optional<String> assignedBy(AbstractInsnNode instruction) {
+    int next = method.instructions.indexOf(instruction) + 1;
+    return method.localVariables.stream()
+        .filter(each -> instruction.getOpcode() == Opcodes.ASTORE
+            && ((VarInsnNode) instruction).var == each.index)
+        .filter(each -> method.instructions.indexOf(each.start) <= next
+            && next < method.instructions.indexOf(each.end))
+        .findFirst()
+        .map(each -> each.signature);
+  }
+
+  /** The method of which an instruction makes a lambda; null for any other instruction. */
+  static @Nullable Handle lambdaBody(AbstractInsnNode instruction) {
+    return instruction instanceof InvokeDynamicInsnNode lambda
+            && lambda.bsm.getOwner().endsWith("/LambdaMetafactory")
+        ? (Handle) lambda.bsmArgs[1]
+        : null;
   }
 
   /** Whether there is more than one path through the method. */

@@ -28,11 +28,6 @@ public interface InstanceFactory {
       return true;
     }
 
-    /** Whether the object is this instance; false if that cannot be determined. */
-    default boolean is(Object candidate) {
-      return false;
-    }
-
     /** Destroys the instance and the objects that were created for it; called once. */
     void destroy();
   }

@@ -20,6 +20,12 @@ public interface RecordMethods {
   /** Adds a durable event to the outbox, given its class name, its stored form and the tags to store. */
   void appendEventToRecord(String type, byte[] payload, List<String> tags);
 
+  /** Stores a number beside the receipt of a key, given its digest, and for as long. Needs format level 7. */
+  void storeKeyChecksum(String key, long checksum);
+
+  /** Returns that number, or 0. Needs format level 7. */
+  long readKeyChecksum(String key);
+
   static boolean declares(@Nullable Method method) {
     return method != null && method.getDeclaringClass() == RecordMethods.class;
   }

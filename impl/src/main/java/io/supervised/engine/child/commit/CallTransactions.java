@@ -24,6 +24,10 @@ public final class CallTransactions {
   private @Nullable Snapshot lastCommitted;
   private boolean reentered;
 
+  /** Null before the first savepoint. */
+  @Nullable
+  OutsideEffects effects;
+
   /** The write of the open transaction to the state row, until its outcome is read. */
   private TransactionalWriter.@Nullable RowWrite prepared;
 
@@ -106,6 +110,14 @@ public final class CallTransactions {
     open = transaction;
   }
 
+  /** Whether an object is the instance of the child, and this call has it to itself. */
+  public boolean owns(Object candidate) {
+    return !call.isConcurrent()
+        && !child.isStateless()
+        && !child.hasConcurrentWriters()
+        && keeper().isInstance(candidate);
+  }
+
   /** Whether a part of the call can be rolled back. */
   public boolean hasSavepoints() {
     return atomic && !call.isConcurrent() && !child.isStateless();
@@ -113,8 +125,15 @@ public final class CallTransactions {
 
   /** Takes a snapshot only if the call may have changed the state, as for {@link #begin}. */
   public Savepoint savepoint(boolean midCall) {
+    if (effects == null) {
+      effects = new OutsideEffects();
+    }
     return new Savepoint(
-        child, call, this, midCall ? untracked(this::presentState) : keeper().checkpoint());
+        child,
+        call,
+        this,
+        effects,
+        midCall ? untracked(this::presentState) : keeper().checkpoint());
   }
 
   /** Not a checkpoint: a crash must not keep half of a call. */

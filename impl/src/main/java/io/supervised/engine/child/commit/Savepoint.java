@@ -2,6 +2,7 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A point in an atomic call to which an interceptor can return while the call continues. Used in the child's turn. */
@@ -10,6 +11,8 @@ public final class Savepoint {
   private final CommitContext child;
   private final CallCommit call;
   private final CallTransactions transactions;
+  private final OutsideEffects effects;
+  private final long earlierEffects;
   private final @Nullable Snapshot state;
   private final @Nullable Snapshot committed;
   private final int events;
@@ -21,15 +24,31 @@ public final class Savepoint {
       CommitContext child,
       CallCommit call,
       CallTransactions transactions,
+      OutsideEffects effects,
       @Nullable Snapshot state) {
     this.child = child;
     this.call = call;
     this.transactions = transactions;
+    this.effects = effects;
+    this.earlierEffects = effects.count();
     this.state = state;
     this.committed = transactions.lastCommitted();
     this.events = call.events().size();
     this.inTransaction = transactions.isUnsettled();
     this.tasks = child.markTasks();
+  }
+
+  /** Whether the call has changed its state, ledger or tasks since, or fired an event. Takes a snapshot. */
+  public boolean hasChanged() {
+    return call.events().size() != events
+        || tasks.hasChanged()
+        || state == null
+        || !transactions.untracked(() -> child.requireKeeper().hasState(state));
+  }
+
+  /** Whether the call has had {@link OutsideEffects} since; {@code mayChange} tells which methods count. */
+  public boolean hasOutsideEffects(Predicate<OutsideEffects.Callee> mayChange) {
+    return effects.existAfter(earlierEffects, mayChange);
   }
 
   /**

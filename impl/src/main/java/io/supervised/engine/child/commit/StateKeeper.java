@@ -398,6 +398,10 @@ public final class StateKeeper {
     }
   }
 
+  boolean isInstance(Object candidate) {
+    return subject != null && subject.is(candidate);
+  }
+
   public boolean hasState(Snapshot expected) {
     try {
       return snapshot().hasSameContent(expected);

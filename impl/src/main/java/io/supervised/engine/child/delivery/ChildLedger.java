@@ -98,6 +98,10 @@ public final class ChildLedger {
     var unused = receipts.archive(ReceiptKind.KEY);
   }
 
+  public ChildReceipts receipts() {
+    return receipts;
+  }
+
   public DeliveryFailures failures() {
     return failures;
   }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the keyed calls and incoming messages of one activation unless they are duplicates, and records their receipts.
  * Used in the child's turn.
  */
-final class ChildReceipts {
+public final class ChildReceipts {
   private final HostedChild child;
   private final DeliveryContext context;
   private final NodeDeliveries node;
@@ -51,10 +51,8 @@ final class ChildReceipts {
       throws IllegalAccessException, InvocationTargetException {
     node.warnIfKeysExpireEarly(child.bean());
     StoredOutcomes outcomes = node.outcomes(child.bean().type());
-    long expiry = now() - node.rules(child.bean().type()).keyRetention();
-    Optional<Receipt> earlier = archive(ReceiptKind.KEY)
-        .find(log(ReceiptKind.KEY), key)
-        .filter(receipt -> receipt.time() >= expiry);
+    long expiry = keyExpiry();
+    Optional<Receipt> earlier = findKey(key);
     if (earlier.isPresent()) {
       keeper.replication().writeAndAwait(); // the first call may not have been acknowledged
       if (!outcomes.repeats(earlier.get(), method, arguments)) {
@@ -82,6 +80,22 @@ final class ChildReceipts {
         add(ReceiptKind.KEY, new Receipt(key, now(), fingerprint, outcomes.unfinished()), expiry);
       }
     });
+  }
+
+  /** Empty if the key is unknown or has expired. May block and throw. */
+  public Optional<Receipt> findKey(UUID key) {
+    return archive(ReceiptKind.KEY)
+        .find(log(ReceiptKind.KEY), key)
+        .filter(receipt -> receipt.time() >= keyExpiry());
+  }
+
+  /** Adds a receipt that no call has, with a number as its check. It counts and expires as a key does. */
+  public void storeNumber(UUID id, long number) {
+    add(ReceiptKind.KEY, new Receipt(id, now(), number, ByteBuffer.allocate(0)), keyExpiry());
+  }
+
+  private long keyExpiry() {
+    return now() - node.rules(child.bean().type()).keyRetention();
   }
 
   @Nullable

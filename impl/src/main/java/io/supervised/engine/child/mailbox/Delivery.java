@@ -72,6 +72,11 @@ public interface Delivery {
     return false;
   }
 
+  /** Whether its thread may have left an earlier call behind, which it must not pass. */
+  default boolean keepsItsPlace() {
+    return false;
+  }
+
   /** The time until the deadline of its caller; empty if no caller waits for it. */
   default Optional<Duration> timeLeft() {
     return Optional.empty();

@@ -185,7 +185,10 @@ public final class Mailbox {
     UnitId oldest = null;
     for (Delivery each : waiting) {
       JoinedCall joined = each.joins();
-      if (joined != null && !joined.opens() && (oldest == null || joined.id().precedes(oldest))) {
+      if (joined != null
+          && !joined.opens()
+          && !each.keepsItsPlace()
+          && (oldest == null || joined.id().precedes(oldest))) {
         next = each;
         oldest = joined.id();
       }

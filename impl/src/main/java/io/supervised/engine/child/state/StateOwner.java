@@ -16,4 +16,9 @@ public interface StateOwner {
   default Object target() {
     throw new UnsupportedOperationException("has no fields");
   }
+
+  /** Whether the object is this instance; false if that cannot be determined. */
+  default boolean is(Object candidate) {
+    return false;
+  }
 }

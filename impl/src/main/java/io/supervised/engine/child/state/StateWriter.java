@@ -63,4 +63,6 @@ public interface StateWriter {
 
   /** Completes with whether the child is known to be terminated, so that no activation will read its state. */
   CompletionStage<Boolean> isTerminated();
+
+  StateRevisions revisions();
 }

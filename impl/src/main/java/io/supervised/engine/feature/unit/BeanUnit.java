@@ -3,6 +3,7 @@ package io.supervised.engine.feature.unit;
 import io.supervised.engine.base.thread.QueuedStages;
 import io.supervised.engine.base.thread.TaskClock;
 import io.supervised.engine.base.thread.Waits;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.child.unit.UnitRequest;
@@ -43,9 +44,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     Verdict verdict;
     try {
       result = invoke(scope, body);
-      scope.footprint().check(method, null, node.hazards());
-      scope.claim(node);
-      scope.seal();
+      scope.seal(node);
       verdict = decide(scope.id(), scope.entities());
       if (verdict == Verdict.ABORTED) {
         throw UnitConflictException.interrupted(
@@ -56,6 +55,9 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
       node.abort(scope.id(), scope.entities());
       scope.releaseClaims();
       throw failed;
+    }
+    if (scope.footprint().hasChangesWithoutKey()) {
+      OutsideEffects.recordChange();
     }
     if (verdict == Verdict.UNDECIDED) {
       throw UnitLog.LOG.undecided(scope.id().coordinator());
@@ -71,7 +73,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
       return scope.run(method, () -> {
         try {
           Object result = QueuedStages.<@Nullable Object>excludedFrom(body);
-          scope.events().forEach(event -> event.storeIn(scope));
+          scope.events().forEach(event -> event.storeIn(scope, node.records()));
           return result;
         } catch (Exception thrown) {
           throw new InvocationTargetException(thrown);

@@ -16,6 +16,7 @@ import io.supervised.engine.child.commit.TaskMark;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.mailbox.Reservation;
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.feature.unique.UniqueValues;
 import java.lang.reflect.InvocationTargetException;
@@ -182,6 +183,9 @@ final class Coordinator {
     private @Nullable TaskMark tasks;
     private @Nullable UnitScope begun;
 
+    /** Ends the announcement of its change to readers; null if it has made none. */
+    private @Nullable Runnable withdrawal;
+
     Attempt(Invocation call, Retries retries, boolean lendsTurn) {
       this.call = call;
       this.method = call.method();
@@ -192,8 +196,10 @@ final class Coordinator {
     @Nullable
     Object run(CallFilter.Next next) throws IllegalAccessException, InvocationTargetException {
       Throwable failure = null;
+      Object result = null;
       try {
-        return next.invoke(call.with(this, call.mode().inUnit(true)));
+        result = next.invoke(call.with(this, call.mode().inUnit(true)));
+        return result;
       } catch (IllegalAccessException
           | InvocationTargetException
           | RuntimeException
@@ -207,6 +213,16 @@ final class Coordinator {
           values.end(begun.claims());
           open = null;
         }
+        withdrawAfter(result);
+      }
+    }
+
+    private void withdrawAfter(@Nullable Object result) {
+      Runnable withdraw = withdrawal;
+      if (withdraw != null && result instanceof CallCommit.HeldReply held) {
+        var unused = held.whenComplete((value, failed) -> withdraw.run());
+      } else if (withdraw != null) {
+        withdraw.run();
       }
     }
 
@@ -268,10 +284,16 @@ final class Coordinator {
     /** The unit needs no further lock, so any other one may wait for it. */
     private void decide() {
       if (!scope().isSealed()) {
-        scope().footprint().check(method, context, node.hazards());
+        if (!scope().footprint().observations().isEmpty()) {
+          // Two units that each read the other's coordinator must not both pass their checks.
+          withdrawal = child
+              .plan()
+              .state()
+              .revisions()
+              .announce(new StateRevisions.Change(scope().id()::label, child.isTerminating()));
+        }
         scope().changed(values.since(committed));
-        scope().claim(node);
-        scope().seal();
+        scope().seal(node);
         values.confirm();
         child.mailbox().cancelReservation();
         keeper.ledger().change(decisions.deciding(scope().id(), scope().entities()));

@@ -1,6 +1,5 @@
 package io.supervised.engine.feature.unit;
 
-import io.supervised.IdempotencyConflictException;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.ledger.CallIdentity;
@@ -11,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,14 +30,36 @@ final class Footprint {
     /** A keyed call has run at the entity. */
     RAN,
     /** The entity has answered a keyed call with the outcome of an earlier one. */
-    REPLAYED
+    REPLAYED,
+    /** A {@code read} has answered without a lock. Needs format level 7. */
+    SAW_STATE,
+    /** An {@code ifExists} has answered without a lock. Needs format level 7. */
+    SAW_EXISTENCE
   }
 
-  /** One fact; {@code key} is the digest of an idempotency key, or empty. */
+  /** One fact; {@code key} is the digest of an idempotency key, the value and version of an answer, or empty. */
   record Note(Kind kind, String subject, String key) {}
 
   private final Map<Kind, Set<String>> subjects = new EnumMap<>(Kind.class);
   private final List<Note> keyedCalls = new ArrayList<>();
+  private final Set<Note> observations = new LinkedHashSet<>();
+
+  synchronized void observed(Note answer) {
+    observations.add(answer);
+  }
+
+  synchronized List<Note> observations() {
+    return observations.isEmpty() ? List.of() : List.copyOf(observations);
+  }
+
+  synchronized List<Note> keyedCalls() {
+    return List.copyOf(keyedCalls);
+  }
+
+  /** Whether a repetition of the unit would certainly make its changes again. */
+  synchronized boolean hasChangesWithoutKey() {
+    return keyedCalls.isEmpty() && subjects.containsKey(Kind.CHANGED);
+  }
 
   synchronized void add(Kind kind, String subject) {
     subjects.computeIfAbsent(kind, none -> new LinkedHashSet<>()).add(subject);
@@ -71,6 +91,7 @@ final class Footprint {
 
   synchronized List<Note> notes() {
     List<Note> all = new ArrayList<>(keyedCalls);
+    all.addAll(observations);
     subjects.forEach((kind, names) -> names.forEach(name -> all.add(new Note(kind, name, ""))));
     return all;
   }
@@ -85,40 +106,21 @@ final class Footprint {
     for (Note note : notes) {
       if (note.key().isEmpty()) {
         add(note.kind(), note.subject());
+      } else if (note.kind() == Kind.SAW_STATE || note.kind() == Kind.SAW_EXISTENCE) {
+        observed(note);
       } else {
         keyedCalls.add(note);
       }
     }
   }
 
-  /** Throws if the unit that this method has begun must not commit, and reports what may be wrong. */
-  synchronized void check(Method method, @Nullable CommitContext running, Hazards hazards) {
-    String bean = method.getDeclaringClass().getName();
+  /** Reports the queries that have missed a change of the unit which this method has begun. */
+  void checkQueries(Method method, Hazards hazards) {
     for (String prefix : subjects(Kind.QUERIED_AFTER_CHANGE)) {
-      hazards.report(UnitLog.LOG.queryAfterChange(bean, method.getName(), prefix));
+      hazards.report(
+          method,
+          UnitLog.LOG.queryAfterChange(
+              method.getDeclaringClass().getName(), method.getName(), prefix));
     }
-    if (keyedCalls.isEmpty() || keyedCalls.stream().allMatch(call -> call.kind() == Kind.RAN)) {
-      return;
-    } else if (keyedCalls.stream().collect(Collectors.groupingBy(Note::key)).values().stream()
-        .anyMatch(Footprint::isTorn)) {
-      throw UnitLog.LOG.keyInPart(bean, method.getName());
-    } else if (subjects.containsKey(Kind.CHANGED)
-        || (running != null
-            && !running.requireKeeper().hasState(running.requireKeeper().checkpoint()))) {
-      try {
-        hazards.report(UnitLog.LOG.replayBesideChanges(bean, method.getName()));
-      } catch (IllegalStateException strict) {
-        throw new IdempotencyConflictException(String.valueOf(strict.getMessage()));
-      }
-    }
-  }
-
-  /** Whether one of the calls with one key has run, and their entities have not all skipped the same repetitions. */
-  private static boolean isTorn(List<Note> calls) {
-    Map<String, List<Kind>> byEntity = calls.stream()
-        .collect(Collectors.groupingBy(
-            Note::subject, Collectors.mapping(Note::kind, Collectors.toList())));
-    return calls.stream().anyMatch(call -> call.kind() == Kind.RAN)
-        && Set.copyOf(byEntity.values()).size() > 1;
   }
 }

@@ -59,4 +59,9 @@ record JoiningFilter(CallSender sender, CallChains chains) implements OutgoingFi
   public void checkEffect(Supplier<String> description) {
     UnitScope.exclude(description);
   }
+
+  @Override
+  public boolean defersCommit() {
+    return UnitScope.current() != null;
+  }
 }

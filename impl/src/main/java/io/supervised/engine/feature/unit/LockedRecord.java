@@ -1,5 +1,6 @@
 package io.supervised.engine.feature.unit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.thread.Waits;
@@ -8,11 +9,13 @@ import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.entity.EntityActivation;
 import io.supervised.engine.child.ledger.Backlog;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.Receipt;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +58,33 @@ record LockedRecord(EntityActivation child, StateKeeper keeper, boolean absent)
   @Override
   public void appendEventToRecord(String type, byte[] payload, List<String> tags) {
     child.ledger().fireEncoded(type, tags, payload);
+    save("an event");
+  }
+
+  @Override
+  public void storeKeyChecksum(String key, long checksum) {
+    child.ledger().receipts().storeNumber(idOfChecksum(key), checksum);
+    save("an idempotency key");
+  }
+
+  @Override
+  public long readKeyChecksum(String key) {
+    return child
+        .ledger()
+        .receipts()
+        .findKey(idOfChecksum(key))
+        .map(Receipt::check)
+        .orElse(0L);
+  }
+
+  /** A stored format. */
+  static UUID idOfChecksum(String key) {
+    return UUID.nameUUIDFromBytes(("checksum " + key).getBytes(UTF_8));
+  }
+
+  private void save(String what) {
     if (!Waits.join(keeper.save().toCompletableFuture())) {
-      throw UnitConflictException.interrupted("an event was not replicated");
+      throw UnitConflictException.interrupted(what + " was not replicated");
     }
   }
 }

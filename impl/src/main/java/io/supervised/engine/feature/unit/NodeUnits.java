@@ -60,6 +60,7 @@ public final class NodeUnits {
   private final LongAdder conflicts = new LongAdder();
   private final Contention contention = new Contention();
   private final Transport transport;
+  private final EntityRecords records;
   private final ClaimCluster claims;
   private final Hazards hazards;
 
@@ -71,11 +72,13 @@ public final class NodeUnits {
   NodeUnits(
       ChildThreads threads,
       Transport transport,
+      EntityRecords records,
       ClaimCluster claims,
       Hazards hazards,
       boolean severalOwners) {
     this.threads = threads;
     this.transport = transport;
+    this.records = records;
     this.claims = claims;
     this.hazards = hazards;
     this.severalOwners = severalOwners;
@@ -83,6 +86,10 @@ public final class NodeUnits {
 
   Contention contention() {
     return contention;
+  }
+
+  EntityRecords records() {
+    return records;
   }
 
   Hazards hazards() {

@@ -22,6 +22,7 @@ import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Reservation;
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.child.unit.OpenUnit;
 import io.supervised.engine.child.unit.UnitConflictException;
@@ -66,6 +67,9 @@ final class Participant {
     /** Null until this activation runs a call of the unit. */
     @Nullable
     TaskMark tasks;
+
+    /** Ends the announcement of its change to readers. */
+    Runnable withdrawal = () -> {};
 
     final UnitLock lock;
     final Instant since = TaskClock.current().now();
@@ -136,7 +140,9 @@ final class Participant {
     JoinedCall joined = requireNonNull(call.joins());
     UnitScope scope = new UnitScope(
         joined.id(),
-        TaskClock.current().nanoTime() + TimeUnit.MILLISECONDS.toNanos(joined.millisLeft()));
+        TaskClock.current().nanoTime() + TimeUnit.MILLISECONDS.toNanos(joined.millisLeft()),
+        new OptimisticReads(node, joined),
+        null);
     boolean creates = !context.creation().permitsWrites()
         && CreatingMethods.existIn(child.bean().type())
         && !RecordMethods.declares(method);
@@ -147,6 +153,15 @@ final class Participant {
     try {
       Object result = invoke(invocation.with(part, invocation.mode().inUnit(false)), next);
       boolean changed = creates || probe.hasChanged();
+      if (joined.id().coordinator().equals(name())
+          && (changed || (lock.creates() && context.creation().permitsWrites()))) {
+        // A coordinator writes no intent from which readers would learn of its change.
+        requireNonNull(hold).withdrawal = child
+            .plan()
+            .state()
+            .revisions()
+            .announce(new StateRevisions.Change(joined.id()::label, child.isTerminating()));
+      }
       List<Footprint.Note> notes = notes(call, part, changed);
       return result instanceof CallCommit.HeldReply held
           ? held.thenApply(value -> scope.vote(name(), changed, notes, value).encode())
@@ -275,7 +290,9 @@ final class Participant {
    * @return completes with whether the record is replicated
    */
   CompletionStage<Boolean> end(boolean commit) {
+    Runnable withdrawal = requireNonNull(hold).withdrawal;
     if (!commit) {
+      withdrawal.run();
       Optional.ofNullable(requireNonNull(hold).tasks).ifPresent(TaskMark::restore);
     }
     UnitLock lock = requireNonNull(hold).lock;
@@ -302,7 +319,10 @@ final class Participant {
     context.events().endUnit(commit && !neverExisted ? write : null);
     hold = null;
     child.mailbox().cancelReservation();
-    return write.thenApply(WriteOutcome::isSafe);
+    return write.thenApply(outcome -> {
+      withdrawal.run();
+      return outcome.isSafe();
+    });
   }
 
   /** Prepares the delivery of the reminders and messages that the record has brought. */

@@ -30,6 +30,7 @@ final class Retries {
   private final long limitNanos;
   private int attempts;
   private @Nullable UnitScope scope;
+  private @Nullable OptimisticReads reads;
   private Contention.@Nullable Rivals rivals;
 
   Retries(long limitNanos) {
@@ -105,7 +106,10 @@ final class Retries {
   /** Begins the next attempt. */
   UnitScope next(String coordinator, NodeUnits node) {
     attempts++;
-    scope = new UnitScope(last(coordinator), start + limitNanos, failed -> {
+    if (reads == null) {
+      reads = new OptimisticReads(node, () -> nanosLeft() < limitNanos / 4 * 3);
+    }
+    scope = new UnitScope(last(coordinator), start + limitNanos, reads, failed -> {
       node.countAbort(null);
       node.abort(failed.id(), failed.entities());
       attempts++;

@@ -14,6 +14,7 @@ public final class UnitFeature {
     NodeUnits units = new NodeUnits(
         node.threads,
         new UnitTransport(sender),
+        new ClusterRecords(node.formats, node.operations, node.registrars, node.calls.router()),
         ClusterClaims.install(node, claim -> node.service(NodeUnits.class).hasEnded(claim)),
         node.hazards,
         node.configuration.ownership().available());

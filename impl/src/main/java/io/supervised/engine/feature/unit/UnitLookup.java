@@ -7,23 +7,23 @@ import io.supervised.NoSuchChildException;
 import io.supervised.UnitOfWork;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.child.bean.EntityType;
-import io.supervised.engine.child.bean.RecordMethods;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@code read} or {@code ifExists} join the running unit of work, or reports why it cannot.
+ * Makes {@code read} or {@code ifExists} a part of the running unit of work, with a later check or a lock, or reports
+ * why it cannot.
  *
  * @param entity the full name
  * @param bean empty if this node lacks it
@@ -33,21 +33,30 @@ public record UnitLookup(
 
   /** Returns the state, or an empty one if that is not wanted; {@code committed} answers without the unit. */
   public Optional<Snapshot> find(
-      RecordMethods record, boolean withState, Supplier<Optional<Snapshot>> committed) {
+      boolean withState, Predicate<String> isItsBean, Supplier<Optional<Snapshot>> committed) {
     CommitContext running = unit.runningEntity();
     if (!unit.isOpen()) {
       return committed.get();
     } else if (running != null && running.childName().equals(entity)) {
       return ownState(running, withState);
     }
-    String objection = objection();
-    if (objection == null) {
-      boolean held = unit.entities().contains(entity);
+    String objection = bean.map(known -> UnitRules.objection(known, new CallModes(known.type())))
+        .orElse(null);
+    Optional<Observation> observed = objection == null
+        ? unit.reads().read(unit, entity, withState, isItsBean)
+        : Optional.empty();
+    boolean held = unit.entities().contains(entity);
+    if (observed.isPresent()) {
+      return observed.get().found();
+    } else if (!held && unit.entities().size() >= UnitOfWork.MAX_ENTITIES) {
+      objection = "the unit already holds " + UnitOfWork.MAX_ENTITIES + " entities";
+    } else if (objection == null) {
       if (!held) {
         unit.footprint().add(Footprint.Kind.LOOKED_UP, entity);
       }
       try {
-        return Optional.ofNullable(record.lookUpRecord(withState)).map(LockedRecord::stateIn);
+        return Optional.ofNullable(node.records().methodsOf(entity).lookUpRecord(withState))
+            .map(LockedRecord::stateIn);
       } catch (ActivationFailedException
           | GivenUpException
           | CallCycleException
@@ -64,21 +73,14 @@ public record UnitLookup(
     Method method = unit.method();
     try {
       node.hazards()
-          .report(UnitLog.LOG.unlockedLookup(
-              method.getDeclaringClass().getName(), method.getName(), type.name(), objection));
+          .report(
+              method,
+              UnitLog.LOG.unlockedLookup(
+                  method.getDeclaringClass().getName(), method.getName(), type.name(), objection));
     } catch (IllegalStateException strict) {
       throw unit.failed(strict);
     }
     return committed.get();
-  }
-
-  private @Nullable String objection() {
-    List<String> held = unit.entities();
-    if (held.size() >= UnitOfWork.MAX_ENTITIES && !held.contains(entity)) {
-      return "the unit already holds " + UnitOfWork.MAX_ENTITIES + " entities";
-    }
-    return bean.map(known -> UnitRules.objection(known, new CallModes(known.type())))
-        .orElse(null);
   }
 
   private Optional<Snapshot> ownState(CommitContext running, boolean withState) {

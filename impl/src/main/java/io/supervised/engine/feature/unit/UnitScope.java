@@ -21,6 +21,7 @@ import io.supervised.engine.feature.unique.ValueChange;
 import io.supervised.engine.feature.unique.ValueCheck;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -50,6 +51,7 @@ public final class UnitScope {
   /** By {@link TaskClock#nanoTime}. */
   private final long deadline;
 
+  private final OptimisticReads reads;
   private final Set<String> entities = new LinkedHashSet<>();
 
   /** The last report on each unique field, by entity and field. */
@@ -63,7 +65,9 @@ public final class UnitScope {
   /** Aborts the attempt, and returns the id of the next one; null if another method has begun the unit. */
   private final @Nullable Function<UnitScope, UnitId> successor;
 
-  private volatile UnitStubs stubs = new UnitStubs(this, false);
+  /** Null unless the method is known to call entities on other threads. */
+  private volatile @Nullable UnitStubs stubs;
+
   private UnitId id;
   private @Nullable Throwable failure;
   private boolean sealed;
@@ -81,11 +85,12 @@ public final class UnitScope {
   private @Nullable Method called;
   private boolean probing;
 
-  UnitScope(UnitId id, long deadline) {
-    this(id, deadline, null);
-  }
-
-  UnitScope(UnitId id, long deadline, @Nullable Function<UnitScope, UnitId> successor) {
+  UnitScope(
+      UnitId id,
+      long deadline,
+      OptimisticReads reads,
+      @Nullable Function<UnitScope, UnitId> successor) {
+    this.reads = reads;
     this.successor = successor;
     this.id = id;
     this.deadline = deadline;
@@ -166,28 +171,39 @@ public final class UnitScope {
     }
   }
 
-  static boolean isOnThread() {
-    return CURRENT.ofThread() != null;
-  }
-
-  /** Ties the references that the running task obtains to its unit; null if it has none. */
+  /** Ties the references that the running task obtains to its unit; null unless that admits other threads. */
   public static @Nullable CallGuard guard() {
-    UnitScope scope = CURRENT.ofThread(); // the stack matters only if a call could join wrongly
-    return scope == null || (scope.stubs.forks && current() == null) ? null : scope.stubs;
+    UnitScope scope = CURRENT.ofThread(); // spares the other units the search of the stack
+    return scope == null || scope.stubs == null || current() == null ? null : scope.stubs;
   }
 
-  /** Lets other threads join through the stubs of this method, which is known to start some. */
+  /** Lets other threads join through the stubs that this method obtains from now on. */
   public void admitOtherThreads() {
-    stubs.forks = true;
+    if (stubs == null) {
+      stubs = new UnitStubs(this);
+    }
   }
 
-  /** Makes a call as a part of this method, on any thread that has no other unit. */
-  <V extends @Nullable Object> V include(String entity, Supplier<V> call) {
-    UnitScope other = current();
-    if (other != null && other != this) {
-      throw other.failed(failed(UnitLog.LOG.otherThread(entity)));
+  private void endStubs(boolean failed) {
+    UnitStubs admitted = stubs;
+    if (admitted != null) {
+      admitted.end(failed);
     }
-    return CURRENT.<V, RuntimeException, RuntimeException>with(this, call::get);
+  }
+
+  /** Makes calls as a part of this method, on another thread or after its end. */
+  <V extends @Nullable Object> V include(Supplier<V> calls) {
+    return CURRENT.<V, RuntimeException, RuntimeException>with(this, calls::get);
+  }
+
+  OptimisticReads reads() {
+    return reads;
+  }
+
+  /** At least a millisecond. */
+  Duration timeLeft() {
+    return Duration.ofMillis(
+        Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - TaskClock.current().nanoTime())) + 1);
   }
 
   /** Whether the method is one of this entity. */
@@ -217,18 +233,46 @@ public final class UnitScope {
       Object result =
           CURRENT.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
               this, method::invoke);
-      stubs.end(failure() != null);
+      endStubs(failure() != null);
       throwIfFailed();
       return result;
-    } catch (InvocationTargetException thrown) {
-      if (thrown.getTargetException() instanceof Exception
-          && failure() instanceof UnitConflictException conflict) {
+    } catch (InvocationTargetException | RuntimeException | Error thrown) {
+      // An error ends the unit, unless it may follow from an outdated answer.
+      boolean repeatable =
+          !((thrown instanceof InvocationTargetException ? thrown.getCause() : thrown)
+                  instanceof Error)
+              || !(failure() instanceof UnitConflictException);
+      UnitConflictException conflict = repeatable ? conflictBehind(thrown) : null;
+      if (conflict != null) {
         throw conflict;
       }
       throw thrown;
     } finally {
-      stubs.end(true);
+      endStubs(true);
     }
+  }
+
+  /**
+   * The conflict that may have caused an exception, such as an outdated answer of a lookup; null if the exception is
+   * the true outcome. May block.
+   */
+  public @Nullable UnitConflictException conflictBehind(Throwable thrown) {
+    if (failure() instanceof UnitConflictException conflict) {
+      return conflict;
+    }
+    try {
+      if (!isSealed() && !Thread.currentThread().isInterrupted()) {
+        reads.check(this);
+      }
+    } catch (UnitConflictException outdated) {
+      synchronized (this) {
+        failure = outdated;
+      }
+      return outdated;
+    } catch (RuntimeException unanswered) {
+      thrown.addSuppressed(unanswered);
+    }
+    return null;
   }
 
   /** Runs the method of an entity, whose own state a nested unit can change too. */
@@ -299,7 +343,7 @@ public final class UnitScope {
       if (!atStart || successor == null || isSealed() || hasChangedOwnState()) {
         return !hasChanged();
       }
-      stubs.end(true);
+      endStubs(true);
       restart(successor.apply(UnitScope.this));
       footprint.addAll(notes, null);
       return true;
@@ -308,7 +352,7 @@ public final class UnitScope {
 
   private synchronized void restart(UnitId next) {
     id = next;
-    stubs = new UnitStubs(this, stubs.forks);
+    stubs = stubs == null ? null : new UnitStubs(this);
     footprint = new Footprint();
     failure = null;
     changingCalls = 0;
@@ -367,8 +411,7 @@ public final class UnitScope {
     }
     firstContact = !entities.contains(entity);
     add(entity);
-    return new JoinedCall(
-        id, opens, TimeUnit.NANOSECONDS.toMillis(deadline - TaskClock.current().nanoTime()) + 1);
+    return new JoinedCall(id, opens, timeLeft().toMillis(), reads.locksAll());
   }
 
   private void add(String entity) {
@@ -412,7 +455,7 @@ public final class UnitScope {
   }
 
   /** Claims the new unique values, and throws if another entity has one of them. Blocks. */
-  void claim(NodeUnits node) {
+  private void claim(NodeUnits node) {
     List<ValueChange> all = changes();
     if (!all.isEmpty() && all.stream().anyMatch(ValueChange::takesValue)) {
       ValueCheck present =
@@ -474,10 +517,27 @@ public final class UnitScope {
     return failure != null;
   }
 
-  /** Ends the calls of the attempt, which can no longer fail here. Throws if it has failed. */
-  synchronized void seal() {
-    throwIfFailed();
-    sealed = true;
+  /**
+   * Checks the attempt, which can then no longer fail here or make calls. Blocks, and throws if it must not commit. The
+   * lookups come last, because their answers must hold while the unit has all its locks and claims.
+   */
+  void seal(NodeUnits node) {
+    try {
+      footprint.checkQueries(method(), node.hazards());
+      new PassedKeys(this, node).check();
+      claim(node);
+    } catch (RuntimeException refused) {
+      throw Objects.requireNonNullElse(conflictBehind(refused), refused);
+    }
+    try {
+      reads.check(this);
+    } catch (UnitConflictException outdated) {
+      throw failed(outdated);
+    }
+    synchronized (this) {
+      throwIfFailed();
+      sealed = true;
+    }
   }
 
   synchronized boolean isSealed() {

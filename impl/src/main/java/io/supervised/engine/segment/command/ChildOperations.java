@@ -222,7 +222,19 @@ public record ChildOperations(
         .map(Committed::decoded);
   }
 
+  /** As {@link #readState}, for a caller that checks the answer later. */
+  public Registrar.Observed observe(String child, boolean withState) {
+    return Registrar.Observed.decoded(
+        ask(child, registrar -> registrar.observe(child, withState), Committed::replyIn));
+  }
+
   private <R> Optional<R> lookUp(
+      String child, Function<Registrar, CompletionStage<R>> request, Function<R, Reply> replyOf) {
+    return Optional.of(ask(child, request, replyOf))
+        .filter(result -> replyOf.apply(result).kind() == Kind.PRESENT);
+  }
+
+  private <R> R ask(
       String child, Function<Registrar, CompletionStage<R>> request, Function<R, Reply> replyOf) {
     String description = "The lookup of child '" + child + "'";
     CompletableFuture<R> lookup = follow(registrars, description, child, request, request, replyOf);
@@ -236,7 +248,7 @@ public record ChildOperations(
     if (reply.kind() == Kind.CONFLICT) {
       throw new StateUnavailableException(reply.detail());
     }
-    return reply.kind() == Kind.PRESENT ? Optional.of(result) : Optional.empty();
+    return result;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.child.ChildProblems;
 import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.member.Member;
@@ -252,6 +253,11 @@ final class RegistryStorage implements SegmentStorage, SegmentAccess {
         .orElseGet(() -> entry.isPassivated() || entry.isGivenUp()
             ? readInactive(child, entry)
             : CompletableFuture.completedStage(Optional.empty()));
+  }
+
+  @Override
+  public Optional<StateRevisions.Revision> revisionOf(String child) {
+    return states.revisionOf(child);
   }
 
   @Override

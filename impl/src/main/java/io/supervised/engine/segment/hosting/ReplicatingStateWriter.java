@@ -4,6 +4,7 @@ import io.supervised.engine.base.thread.SerialExecutor;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.entity.Succession;
 import io.supervised.engine.child.ledger.BacklogPage;
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -28,6 +29,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   private final SerialExecutor decisions;
   private final PendingStateWrites writes;
   private final SegmentServices shared;
+  private final StateRevisions revisions = new StateRevisions();
 
   /**
    * The version of the last change to the restored state, for as long as a newer one from a store may replace it;
@@ -171,8 +173,19 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
     CompletionStage<WriteOutcome> outcome = stored
         ? request.activation().keepState(request.token(), state)
         : request.activation().writeState(request.token(), state, unchangedSince);
-    lastCommit.set(new Commit(state, outcome));
+    Commit previous = lastCommit.getAndSet(new Commit(state, outcome));
+    revisions.written(previous == null ? Snapshot.NONE : previous.record(), state);
     return outcome;
+  }
+
+  @Override
+  public StateRevisions revisions() {
+    return revisions;
+  }
+
+  /** The revision of {@link #committed}, if both are called in one task. */
+  StateRevisions.Revision revision() {
+    return revisions.current(request.token());
   }
 
   /**

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.UnreadableStateException;
@@ -146,6 +147,11 @@ final class SegmentStates {
     return Optional.ofNullable(running.get(child))
         .filter(writer -> writer.startId().equals(startId))
         .map(ReplicatingStateWriter::committed);
+  }
+
+  Optional<StateRevisions.Revision> revisionOf(String child) {
+    assert shared.threads.isCurrent();
+    return Optional.ofNullable(running.get(child)).map(ReplicatingStateWriter::revision);
   }
 
   /** Reports the open units of a child without an instance, and returns whether it has any. Blocks. */

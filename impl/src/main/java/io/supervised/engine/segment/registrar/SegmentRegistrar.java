@@ -6,8 +6,11 @@ import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.base.thread.Waits;
+import io.supervised.engine.child.entity.Observation;
+import io.supervised.engine.child.state.StateRevisions.Revision;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.state.NodeTableView.Observed;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -26,6 +29,7 @@ import io.supervised.engine.segment.SegmentChildren;
 import io.supervised.engine.segment.SegmentContext;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentMatches;
+import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.entity.DeferredTermination;
 import io.supervised.engine.segment.entity.SegmentPassivation;
@@ -287,6 +291,42 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     ChildEntry state = new ChildEntry(saved, entry.written(), entry.written(), null);
     return new Committed(
         present, StoredEntities.visibleState(List.of(present.detail()), entry, state));
+  }
+
+  @Override
+  public CompletionStage<byte[]> observe(String child, boolean withState) {
+    Function<Throwable, Observed> failed = failure -> new Observed(failedLookup(failure), null);
+    return segment
+        .resolvingOr(child, failed, () -> observeNow(child, withState).exceptionally(failed))
+        .thenApply(Observed::encoded);
+  }
+
+  private CompletionStage<Observed> observeNow(String child, boolean withState) {
+    CompletionStage<Reply> found = findNow(child);
+    ChildEntry entry = segment.known(child);
+    ChildController controller = segment.controller(child);
+    String decided = entry == null ? "" : entry.decided().toString();
+    if (entry == null || !(entry.shouldRun() || entry.isPassivated())) {
+      return found.thenApply(reply ->
+          new Observed(reply, reply.kind() == Kind.ABSENT ? Observation.absent(decided) : null));
+    } else if (controller != null && hasUnreadRecord(controller) && !entry.isGivenUp()) {
+      return found.thenApply(reply -> new Observed(reply, null)); // it cannot start at present
+    }
+    SegmentStorage storage = segment.context().storage();
+    Revision revision = storage.revisionOf(child).orElseGet(() -> new Revision(decided, null));
+    CompletionStage<Optional<Snapshot>> record = storage.readCommitted(child, entry);
+    return found.thenCompose(reply -> reply.kind() != Kind.PRESENT && reply.kind() != Kind.ABSENT
+        ? CompletableFuture.completedStage(new Observed(reply, null))
+        : record.thenApply(saved -> saved.isEmpty()
+            ? new Observed(Reply.UNSETTLED, null)
+            : new Observed(
+                reply,
+                Observation.of(
+                    reply.kind() == Kind.PRESENT,
+                    entry.desired().startId(),
+                    saved.get(),
+                    revision,
+                    withState))));
   }
 
   @Override

@@ -85,7 +85,7 @@ class MailboxTest {
     mailbox.add(new Call("joined", () -> {}) {
       @Override
       public JoinedCall joins() {
-        return new JoinedCall(holder, false, 1);
+        return new JoinedCall(holder, false, 1, false);
       }
     });
     threads.forEach(Runnable::run);
@@ -118,6 +118,23 @@ class MailboxTest {
     assertOrder(List.of(yielding("new", null), yielding("opens", unit(1, true))), "new", "opens");
   }
 
+  @Test
+  void a_joined_call_stays_behind_the_call_that_its_thread_has_abandoned() {
+    Call cleanUp = new Call("clean-up", () -> {}) {
+      @Override
+      public JoinedCall joins() {
+        return unit(1, false);
+      }
+
+      @Override
+      public boolean keepsItsPlace() {
+        return true;
+      }
+    };
+
+    assertOrder(List.of(yielding("abandoned", null), cleanUp), "abandoned", "clean-up");
+  }
+
   private void assertOrder(List<Call> arrivals, String... expected) {
     arrivals.forEach(mailbox::add);
     threads.remove().run();
@@ -125,7 +142,7 @@ class MailboxTest {
   }
 
   private static JoinedCall unit(long began, boolean opens) {
-    return new JoinedCall(new UnitId("coordinator", began, new UUID(0, 0), 1), opens, 1);
+    return new JoinedCall(new UnitId("coordinator", began, new UUID(0, 0), 1), opens, 1, false);
   }
 
   private Call yielding(String name, @Nullable JoinedCall joined) {

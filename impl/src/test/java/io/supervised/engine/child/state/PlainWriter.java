@@ -40,4 +40,9 @@ public interface PlainWriter extends StateWriter {
   default CompletionStage<Boolean> isTerminated() {
     return CompletableFuture.completedStage(false);
   }
+
+  @Override
+  default StateRevisions revisions() {
+    return new StateRevisions();
+  }
 }

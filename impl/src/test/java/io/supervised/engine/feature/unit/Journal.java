@@ -24,6 +24,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -126,6 +127,11 @@ class Journal {
     history.holdsAllEntities(attempt);
   }
 
+  private static void lookUp(Attempt attempt, List<String> entities, SimulatedNode node) {
+    entities.forEach(entity ->
+        attempt.lookedUp.add(Map.entry(entity, Content.of(node.read(entity)).items())));
+  }
+
   private static void call(Attempt attempt, int position, SimulatedNode from) {
     from.join(
         attempt.operation.steps().get(position).entity(), PARTICIPATE, attempt.number, position);
@@ -134,6 +140,7 @@ class Journal {
   private void apply(Attempt attempt, int position) {
     Step step = attempt.operation.steps().get(position);
     attempt.seen.put(step.entity(), List.copyOf(items));
+    lookUp(attempt, step.lookups(), node);
     if (step.appends()) {
       items.add(attempt.number);
       value = step.value();

@@ -86,8 +86,9 @@ class RetriesTest {
     }
     time.pause(scope.failIfOverdue() ? 0 : holdMillis);
     unlock();
-    scope.failIfOverdue();
-    scope.seal();
+    if (scope.failIfOverdue()) {
+      throw (UnitConflictException) scope.failure();
+    }
     return null;
   }
 

@@ -10,10 +10,13 @@ import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.activation.PlainListener;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.EntityRecord;
+import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.UnitFacts;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.state.PlainWriter;
+import io.supervised.engine.child.state.StateRevisions;
+import io.supervised.engine.child.state.StateRevisions.Revision;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.child.unit.Verdict;
@@ -133,9 +136,40 @@ final class SimulatedEntity {
     private boolean terminated;
     private boolean receivingRequest;
     private boolean fenced;
+    private final StateRevisions revisions = new StateRevisions();
+    private Snapshot lastRecord;
+
+    /** Null while the record is only restored. */
+    private CompletableFuture<WriteOutcome> lastWrite;
 
     private Activation(Stored restored) {
       this.restored = restored.record();
+      this.lastRecord = this.restored;
+    }
+
+    /** Answers as a registrar does, which needs the lease, and first writes a record that is not acknowledged. */
+    CompletionStage<Optional<Observation>> observe(boolean withState) {
+      if (this != newest || terminated) {
+        return CompletableFuture.completedStage(Optional.empty());
+      } else if (lastWrite == null || !lastWrite.getNow(WriteOutcome.REPLICATED).isSafe()) {
+        var unused = write(lastRecord, false);
+      }
+      Revision revision = revisions.current(token);
+      boolean exists = EntityRecord.of(lastRecord) != EntityRecord.NONE;
+      Observation seen = Observation.of(
+          exists,
+          startId(),
+          exists && world.mutant == Mutant.UNSEEN_INTENT ? Ledger.strip(lastRecord) : lastRecord,
+          world.mutant == Mutant.UNSEEN_COORDINATOR
+              ? new Revision(revision.version(), null)
+              : revision,
+          withState);
+      return lastWrite.thenApply(outcome -> Optional.of(seen).filter(any -> outcome.isSafe()));
+    }
+
+    @Override
+    public StateRevisions revisions() {
+      return revisions;
     }
 
     private void start() {
@@ -209,6 +243,9 @@ final class SimulatedEntity {
       Stored write = new Stored(++version, state);
       boolean sent = node.alive && !terminated;
       CompletableFuture<WriteOutcome> result = new CompletableFuture<>();
+      revisions.written(lastRecord, state);
+      lastRecord = state;
+      lastWrite = result;
       inOrder(writes, () -> {
         WriteOutcome outcome = sent ? store(this, write) : WriteOutcome.ACTIVATION_ENDED;
         inOrder(outcomes, () -> {

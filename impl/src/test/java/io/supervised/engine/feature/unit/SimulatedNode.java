@@ -1,11 +1,15 @@
 package io.supervised.engine.feature.unit;
 
+import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.activation.ActivationListener;
 import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.RecordMethods;
+import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.JoinedCall;
@@ -14,8 +18,10 @@ import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.child.unit.UnitRequest;
 import io.supervised.engine.child.unit.Verdict;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -25,9 +31,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A real host of children on simulated threads, and its network, which delays, reorders and loses messages. */
-final class SimulatedNode implements NodeUnits.Transport {
+final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
 
   private static final int MAILBOX = 100;
 
@@ -48,7 +55,7 @@ final class SimulatedNode implements NodeUnits.Transport {
     this.host = new ChildHost(
         MAILBOX, threads, () -> true, listener, world.time.withZone(ZoneOffset.UTC), Journal.CODEC);
     this.claims = new SimulatedClaims(world, this);
-    this.units = new NodeUnits(threads, this, claims, new Hazards(true), false);
+    this.units = new NodeUnits(threads, this, this, claims, new Hazards(true), false);
     new UnitRoles(units).attachTo(host);
   }
 
@@ -105,12 +112,58 @@ final class SimulatedNode implements NodeUnits.Transport {
     return world.deadline().toNanos();
   }
 
+  @Override
+  public boolean isUpgraded() {
+    return true;
+  }
+
+  /** Asks again after a loss, as the client of a registrar does. */
+  @Override
+  public Optional<Observation> observe(
+      String entity, boolean withState, Duration limit, Predicate<String> isItsBean) {
+    Instant end = world.time.instant().plus(limit);
+    while (alive && world.time.instant().isBefore(end)) {
+      CompletableFuture<Optional<Observation>> reply = replyWithin(world.patience());
+      deliver(entity, reply, at -> {
+        var unused = at.observe(withState).thenAccept(seen -> at.node.answer(reply, seen, null));
+      });
+      Optional<Observation> seen = Waits.join(reply.exceptionally(lost -> Optional.empty()));
+      if (seen.isPresent()) {
+        return seen;
+      }
+    }
+    throw new NotExecutedException("no observation");
+  }
+
+  @Override
+  public RecordMethods methodsOf(String entity) {
+    return (RecordMethods) Proxy.newProxyInstance(
+        RecordMethods.class.getClassLoader(),
+        new Class<?>[] {RecordMethods.class},
+        (proxy, method, arguments) -> join(entity, method, arguments));
+  }
+
+  @Override
+  public boolean isCaller(String entity) {
+    return false; // an operation visits each entity once
+  }
+
+  /** Looks an entity up in the unit of the running task. */
+  Snapshot read(String entity) {
+    return new UnitLookup(
+            UnitScope.current(), units, new EntityType("journal"), Optional.empty(), entity)
+        .find(true, any -> true, () -> {
+          throw UnitConflictException.interrupted("it has failed already");
+        })
+        .orElse(Snapshot.NONE);
+  }
+
   /** Makes a call in the unit of the running task. */
-  void join(String entity, Method method, Object... arguments) {
+  Object join(String entity, Method method, Object... arguments) {
     UnitScope unit = UnitScope.current();
     try {
       JoinedCall joined = unit.join(entity);
-      unit.count(Vote.decode(
+      return unit.count(Vote.decode(
           entity, new Call(entity, method, arguments, null, joined, world.patience()).await()));
     } catch (UnitConflictException conflict) {
       throw (RuntimeException) unit.callFailed(unit.refusedBy(entity, conflict));

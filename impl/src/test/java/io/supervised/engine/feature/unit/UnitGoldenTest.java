@@ -24,7 +24,7 @@ class UnitGoldenTest {
   private static final GoldenFile UNITS = new GoldenFile("units");
   private static final UnitId ID = new UnitId("account/zoë a", 1, new UUID(2, 3), 4);
   private static final CallHeaders JOINED =
-      new CallHeaders(null, new JoinedCall(ID, true, 5), List.of("name", "value"), true);
+      new CallHeaders(null, new JoinedCall(ID, true, 5, false), List.of("name", "value"), true);
   private static final List<Claim> CLAIMS =
       List.of(new Claim(6, "user/ü b", ID), new Claim(7, "user/c", ID));
   private static final List<UnitRequest> REQUESTS = List.of(
@@ -78,7 +78,11 @@ class UnitGoldenTest {
   }
 
   private static UnitScope scope() {
-    return new UnitScope(ID, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+    return new UnitScope(
+        ID,
+        System.nanoTime() + TimeUnit.HOURS.toNanos(1),
+        new OptimisticReads(null, () -> false),
+        null);
   }
 
   private static String line(String label, String text) {

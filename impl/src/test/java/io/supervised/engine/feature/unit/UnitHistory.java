@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Records what the callers, methods and replicas of a simulation have seen, and checks the invariants of units. */
 final class UnitHistory {
@@ -34,8 +35,8 @@ final class UnitHistory {
 
   record Violation(Invariant invariant, String fact) {}
 
-  /** The work at one entity, which also assigns the unique value if it appends. */
-  record Step(String entity, boolean appends, String value) {}
+  /** The work at one entity, which also assigns the unique value if it appends, and looks other entities up. */
+  record Step(String entity, boolean appends, String value, List<String> lookups) {}
 
   /**
    * A unit or an ordinary call, which its first entity decides.
@@ -57,6 +58,7 @@ final class UnitHistory {
     final int number;
     final Operation operation;
     final Map<String, List<Integer>> seen = new HashMap<>();
+    final List<Map.Entry<String, List<Integer>>> lookedUp = new ArrayList<>();
     SimulatedNode coordinatedOn;
     private boolean committed;
     private boolean aborted;
@@ -85,6 +87,8 @@ final class UnitHistory {
   private final List<Attempt> attempts = new ArrayList<>();
   private final Map<String, Attempt> byLabel = new HashMap<>();
   private final Map<String, Visible> entities = new TreeMap<>();
+  private final List<Operation> succeeded = new ArrayList<>();
+  private final Map<Operation, List<Operation>> succeededBefore = new HashMap<>();
   private final List<Operation> refused = new ArrayList<>();
 
   /** By the moment at which they held all their entities, which lies within the time of their operations. */
@@ -105,6 +109,7 @@ final class UnitHistory {
 
   Operation add(List<Step> steps, boolean nested) {
     Operation operation = new Operation(operations.size(), steps, nested);
+    succeededBefore.put(operation, List.copyOf(succeeded));
     operations.add(operation);
     return operation;
   }
@@ -177,6 +182,7 @@ final class UnitHistory {
   }
 
   void succeeded(Operation operation) {
+    succeeded.add(operation);
     check(
         Invariant.TRUE_OUTCOME,
         commitsOf(operation) > 0,
@@ -218,6 +224,32 @@ final class UnitHistory {
         commitsOf(operation) <= (refused.contains(operation) ? 0 : 1),
         () -> "operation " + operation.number() + " has committed after a refusal, or twice"));
     entities.keySet().forEach(this::checkSerialOrder);
+    checkLookups();
+  }
+
+  /** A lookup has no lock that would fix its place, so this searches for any order that respects real time. */
+  private void checkLookups() {
+    List<Attempt> left =
+        new ArrayList<>(attempts.stream().filter(each -> each.committed).toList());
+    while (!left.isEmpty() && first == null) {
+      List<Attempt> next = left.stream()
+          .filter(
+              each -> left.stream().noneMatch(other -> other != each && mustPrecede(other, each)))
+          .toList();
+      check(Invariant.SERIALIZABLE, left.removeAll(next), () -> "there is no order for " + left);
+    }
+  }
+
+  private boolean mustPrecede(Attempt earlier, Attempt later) {
+    return succeededBefore.get(later.operation).contains(earlier.operation)
+        || readsOf(later).anyMatch(read -> read.getValue().contains(earlier.number))
+        || readsOf(earlier)
+            .anyMatch(read -> later.operation.changed().contains(read.getKey())
+                && !read.getValue().contains(later.number));
+  }
+
+  private static Stream<Map.Entry<String, List<Integer>>> readsOf(Attempt attempt) {
+    return Stream.concat(attempt.seen.entrySet().stream(), attempt.lookedUp.stream());
   }
 
   /** Running the committed attempts one by one must give each what it has seen. */

@@ -40,7 +40,11 @@ final class UnitSimulation {
     /** The query alone protects a unique value. */
     NO_CLAIM,
     /** A rival drops a claim after a while, whatever its owner answers. */
-    EXPIRING_CLAIM
+    EXPIRING_CLAIM,
+    /** The check of a lookup overlooks the change in a participant's intent. */
+    UNSEEN_INTENT,
+    /** It overlooks the change of a coordinator, which writes no intent. */
+    UNSEEN_COORDINATOR
   }
 
   private static final int ENTITIES = 3;
@@ -61,6 +65,8 @@ final class UnitSimulation {
   /** Refused duplicates and waits for claims leave fewer commits, so only some schedules have them. */
   private final boolean assignsValues;
 
+  private final boolean looksUp;
+
   private boolean faulty = true;
   private int callers;
 
@@ -69,6 +75,7 @@ final class UnitSimulation {
     this.random = time.random;
     this.mutant = mutant;
     this.assignsValues = random.nextBoolean();
+    this.looksUp = seed % 3 == 2;
     this.entities = IntStream.range(0, ENTITIES)
         .mapToObj(id -> new SimulatedEntity(Journal.PREFIX + id, this))
         .toList();
@@ -106,7 +113,7 @@ final class UnitSimulation {
       }
       case 2, 3, 4 -> entity.killReplaced();
       case 5 -> entity.restart();
-      default -> IntStream.range(0, assignsValues ? 2 : 1).forEach(rival -> submit());
+      default -> IntStream.range(0, assignsValues || looksUp ? 2 : 1).forEach(rival -> submit());
     }
   }
 
@@ -165,14 +172,24 @@ final class UnitSimulation {
       // The operations of about the same time compete for one value.
       String value = at == taker ? "value " + time.instant().getEpochSecond() / 3 : null;
       steps.add(new Step(
-          path.get(at).name, length == 1 || random.nextInt(4) != 0, assignsValues ? value : null));
+          path.get(at).name,
+          length == 1 || random.nextInt(4) != 0,
+          assignsValues ? value : null,
+          path.stream()
+              .skip(at + 1L)
+              .filter(any -> looksUp && random.nextBoolean())
+              .map(later -> later.name)
+              .toList()));
     }
     return history.add(steps, random.nextBoolean());
   }
 
   private void submit() {
     Operation operation = newOperation();
-    Method method = operation.steps().size() == 1 ? Journal.RUN_ALONE : Journal.COORDINATE;
+    Method method =
+        operation.steps().size() == 1 && operation.steps().get(0).lookups().isEmpty()
+            ? Journal.RUN_ALONE
+            : Journal.COORDINATE;
     int kind = random.nextInt(3);
     CallIdentity key =
         kind == 0 ? new CallIdentity.Keyed(new UUID(0, operation.number()), 0) : null;

@@ -74,4 +74,10 @@ class UnitSimulationTest {
   void a_value_is_duplicated_unless_its_claim_outlasts_the_commit(Mutant mutant) {
     assertThat(brokenInvariant(mutant)).contains(Invariant.UNIQUE);
   }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNSEEN_INTENT", "UNSEEN_COORDINATOR"})
+  void a_lookup_must_see_the_changes_that_are_about_to_commit(Mutant mutant) {
+    assertThat(brokenInvariant(mutant)).contains(Invariant.SERIALIZABLE);
+  }
 }

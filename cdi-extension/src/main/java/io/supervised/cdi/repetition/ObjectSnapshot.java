@@ -1,0 +1,316 @@
+package io.supervised.cdi.repetition;
+
+import io.supervised.Keep;
+import io.supervised.Stateful;
+import io.supervised.cdi.hazard.ObjectKinds;
+import io.supervised.engine.codec.reflect.ObjectPath;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.Buffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.Date;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers chosen parts of some objects, to find or undo their changes later. It covers arrays, the JDK's containers and
+ * the application's own objects, but no bean. Not thread-safe.
+ */
+public final class ObjectSnapshot {
+
+  /** Chooses the parts. A source is what {@link #add} was given, or the last field on the way to an object. */
+  public interface Selection {
+
+    /** Whether the fields of a class belong to the application. */
+    boolean isOwn(Class<?> type);
+
+    boolean follows(Field field);
+
+    /** Whether to remember a field of an object, or its content if the field is null. */
+    boolean remembers(Object source, Object object, @Nullable Field field);
+
+    /** Whether an object is a cursor that will have been advanced. */
+    boolean isConsumed(Object source, Object object);
+
+    /** Whether an object is the instance of the calling child, the only bean whose kept fields count. */
+    default boolean isCaller(Object object) {
+      return false;
+    }
+
+    /** A value that changes with an object of a library; null if there is none. */
+    default @Nullable Object formOf(Object object) {
+      return null;
+    }
+  }
+
+  /** Who else may change an object. */
+  enum Sharing {
+    UNKNOWN,
+    /** It is thread-safe or captured by a function, or lies within such an object. */
+    OTHER_THREADS,
+    /** It is a part of the calling child's state. */
+    NOBODY
+  }
+
+  /** An object on its way; {@code container} is the outermost one around it, or null. */
+  record Place(
+      Object object,
+      Object source,
+      Sharing sharing,
+      @Nullable Object container) {
+
+    Object outermost() {
+      return container == null ? object : container;
+    }
+  }
+
+  /** One remembered field, or the content if that is empty. {@code reset} is null if it can only be compared. */
+  record Part(
+      Place place,
+      String field,
+      BooleanSupplier changed,
+      @Nullable Runnable reset) {}
+
+  private final Selection selection;
+  private final Map<Object, Set<Object>> seen = new HashMap<>();
+  private final Deque<Place> next = new ArrayDeque<>();
+
+  /** Containers come before their elements. */
+  final List<Part> parts = new ArrayList<>();
+
+  /** The cursors and shared queues, each with whether it has lost an element. */
+  final List<Part> inputs = new ArrayList<>();
+
+  public ObjectSnapshot(Selection selection) {
+    this.selection = selection;
+  }
+
+  /** Remembers the chosen parts within an object. */
+  public ObjectSnapshot add(Object source, @Nullable Object root) {
+    for (reach(root, source, Sharing.UNKNOWN, null); !next.isEmpty(); ) {
+      visit(next.pop());
+    }
+    return this;
+  }
+
+  public boolean contains(Object object) {
+    return seen.values().stream().anyMatch(objects -> objects.contains(object));
+  }
+
+  /** The objects that have changed. A container stands for all that lies within it. */
+  public List<Object> changedObjects() {
+    Set<Object> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+    return Stream.concat(inputs.stream(), parts.stream())
+        .filter(part -> part.changed().getAsBoolean())
+        .map(part -> part.place().outermost())
+        .filter(listed::add)
+        .toList();
+  }
+
+  private void reach(
+      @Nullable Object value, Object source, Sharing sharing, @Nullable Object container) {
+    if (value != null
+        && !ObjectKinds.isValue(value.getClass())
+        && seen.computeIfAbsent(source, first -> Collections.newSetFromMap(new IdentityHashMap<>()))
+            .add(value)) {
+      next.add(new Place(value, source, sharing, container));
+    }
+  }
+
+  private void visit(Place reached) {
+    Object object = reached.object();
+    Class<?> type = object.getClass();
+    boolean own = selection.isOwn(type);
+    if (selection.isCaller(object)) {
+      Place caller = new Place(object, reached.source(), Sharing.NOBODY, null);
+      ObjectKinds.fieldsOf(type).stream()
+          .filter(field -> object instanceof Stateful || field.isAnnotationPresent(Keep.class))
+          .forEach(field -> visit(caller, field, field));
+    } else if (selection.isConsumed(reached.source(), object)) {
+      inputs.add(new Part(reached, "", () -> true, null));
+    } else if (!(own || type.isRecord() || type.isArray() || type.getClassLoader() == null)) {
+      rememberForm(reached);
+    } else if (!ObjectKinds.isManaged(type)) {
+      Place place = reached.sharing() == Sharing.UNKNOWN && ObjectKinds.isThreadSafe(type)
+          ? new Place(object, reached.source(), Sharing.OTHER_THREADS, reached.container())
+          : reached;
+      Object[] elements = elementsOf(object);
+      for (Object element : elements) {
+        reach(element, place.source(), place.sharing(), place.outermost());
+      }
+      if (selection.remembers(place.source(), object, null)) {
+        rememberContent(place, elements);
+      }
+      // The record of a library counts as a container.
+      ObjectKinds.fieldsOf(type)
+          .forEach(field -> visit(place, field, own ? field : place.source()));
+    }
+  }
+
+  private void visit(Place place, Field field, Object source) {
+    Object owner = place.object();
+    boolean captures = owner.getClass().isHidden() || field.isSynthetic();
+    Object value = ObjectPath.valueOf(field, owner);
+    if (source != field
+        || selection.follows(field)
+        || (captures && value != null && selection.isCaller(value))) {
+      reach(value, source, captures ? Sharing.OTHER_THREADS : place.sharing(), place.container());
+    }
+    if (!Modifier.isFinal(field.getModifiers())
+        && selection.remembers(place.source(), owner, field)) {
+      parts.add(new Part(
+          place, field.getName(), () -> !isSame(value, ObjectPath.valueOf(field, owner)), () -> {
+            try {
+              field.set(owner, value);
+            } catch (IllegalAccessException impossible) {
+              throw new IllegalStateException(impossible);
+            }
+          }));
+    }
+  }
+
+  /** A map has each key before its value. */
+  @SuppressWarnings("NullAway") // the elements can be null
+  private static Object[] elementsOf(Object object) {
+    List<@Nullable Object> elements = new ArrayList<>(0);
+    try {
+      if (object instanceof Collection<?> collection) {
+        return collection.toArray();
+      } else if (object instanceof Object[] array) {
+        return array.clone();
+      } else if (object instanceof Map<?, ?> map) {
+        map.forEach((key, value) -> Collections.addAll(elements, key, value));
+      } else if (object instanceof Map.Entry<?, ?> entry) {
+        Collections.addAll(elements, entry.getKey(), entry.getValue());
+      } else if (object instanceof Optional<?> optional) {
+        elements.add(optional.orElse(null));
+      } else if (object instanceof AtomicReference<?> reference) {
+        elements.add(reference.get());
+      }
+      return elements.toArray();
+    } catch (ConcurrentModificationException | IndexOutOfBoundsException changedByOtherThread) {
+      return new Object[] {new Unread()};
+    }
+  }
+
+  /** Stands for the elements of a container that another thread is changing. */
+  private static final class Unread {}
+
+  @SuppressWarnings({"JavaUtilDate", "unchecked"}) // an object gets back only what it has had
+  private void rememberContent(Place place, Object[] elements) {
+    Object object = place.object();
+    String type = object.getClass().getName();
+    Consumer<@Nullable Runnable> byElements = reset ->
+        parts.add(new Part(place, "", () -> !areSame(elements, elementsOf(object)), reset));
+    if (type.startsWith("java.util.ImmutableCollections")
+        || type.startsWith("java.util.Collections$Unmodifiable")) {
+      return;
+    } else if (object instanceof AtomicReference
+        || (elements.length == 1 && elements[0] instanceof Unread)) {
+      byElements.accept(null);
+    } else if (object instanceof Collection<?> collection) {
+      byElements.accept(() -> refill((Collection<Object>) collection, Arrays.asList(elements)));
+      if (object instanceof Queue && place.sharing() == Sharing.OTHER_THREADS) {
+        inputs.add(new Part(place, "", () -> collection.size() < elements.length, null));
+      }
+    } else if (object instanceof Map<?, ?> map) {
+      byElements.accept(() -> {
+        map.clear();
+        for (int at = 0; at < elements.length; at += 2) {
+          ((Map<Object, Object>) map).put(elements[at], elements[at + 1]);
+        }
+      });
+    } else if (object instanceof Map.Entry<?, ?> entry) {
+      byElements.accept(() -> ((Map.Entry<?, Object>) entry).setValue(elements[1]));
+    } else if (object instanceof Object[] array) {
+      byElements.accept(() -> System.arraycopy(elements, 0, array, 0, array.length));
+    } else if (object.getClass().isArray()) {
+      int length = Array.getLength(object);
+      Object copy = Array.newInstance(object.getClass().getComponentType(), length);
+      System.arraycopy(object, 0, copy, 0, length);
+      parts.add(new Part(
+          place,
+          "",
+          () -> !Objects.deepEquals(copy, object),
+          () -> System.arraycopy(copy, 0, object, 0, length)));
+    } else if (object instanceof Calendar calendar) {
+      remember(place, calendar::getTimeInMillis, calendar::setTimeInMillis);
+    } else if (object instanceof Date date) {
+      remember(place, date::getTime, date::setTime);
+    } else if (object instanceof BitSet bits) {
+      remember(place, bits::clone, before -> {
+        bits.clear();
+        bits.or((BitSet) before);
+      });
+    } else if (object instanceof StringBuilder text) {
+      remember(place, text::toString, (String before) -> text.replace(0, text.length(), before));
+    } else if (object instanceof Buffer buffer) {
+      remember(place, () -> buffer.position(), (Integer before) -> buffer.position(before));
+    } else if (object instanceof StringJoiner
+        || object instanceof StringBuffer
+        || object.getClass().getPackage() == AtomicReference.class.getPackage()) {
+      this.<String>remember(place, object::toString, null);
+    }
+  }
+
+  private void rememberForm(Place place) {
+    Object form = selection.formOf(place.object());
+    if (form != null) {
+      parts.add(new Part(place, "", () -> !form.equals(selection.formOf(place.object())), null));
+    }
+  }
+
+  private <V> void remember(Place place, Supplier<V> value, @Nullable Consumer<V> setter) {
+    V before = value.get();
+    parts.add(new Part(
+        place,
+        "",
+        () -> !before.equals(value.get()),
+        setter == null ? null : () -> setter.accept(before)));
+  }
+
+  private static <E> void refill(Collection<E> collection, List<E> content) {
+    if (collection instanceof List<E> list && list.size() == content.size()) {
+      Collections.copy(list, content); // its size may be fixed
+    } else {
+      collection.addAll(content); // a view of a map throws before it loses anything
+      collection.clear();
+      collection.addAll(content);
+    }
+  }
+
+  static boolean areSame(@Nullable Object[] before, @Nullable Object[] now) {
+    return before.length == now.length
+        && IntStream.range(0, now.length).allMatch(at -> isSame(before[at], now[at]));
+  }
+
+  private static boolean isSame(@Nullable Object before, @Nullable Object now) {
+    return before == now
+        || (before != null
+            && (ObjectKinds.isValue(before.getClass()) || before instanceof Map.Entry)
+            && before.equals(now));
+  }
+}

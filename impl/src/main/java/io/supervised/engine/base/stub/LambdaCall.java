@@ -1,0 +1,74 @@
+package io.supervised.engine.base.stub;
+
+import java.io.IOException;
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.Optional;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * What the compiler knew of a running call whose last argument is a lambda or a method reference, written in place.
+ *
+ * @param resultType the generic signature of the local variable that gets the call's result
+ * @param lastCall the name and descriptor of the referenced method, or of the one whose result the lambda's last
+ *     statement discards
+ */
+public record LambdaCall(Optional<String> resultType, Optional<String> lastCall) {
+
+  /** Empty unless the frame makes such a call; {@code invoked} is a pattern for {@link MethodCode#invoked}. */
+  public static Optional<LambdaCall> at(StackFrame caller, String invoked) throws IOException {
+    try {
+      return read(MethodCode.classFile(caller.getDeclaringClass()), caller, invoked);
+    } catch (RuntimeException unknownFormat) {
+      throw new IOException(unknownFormat);
+    }
+  }
+
+  private static Optional<LambdaCall> read(byte[] file, StackFrame caller, String invoked) {
+    MethodCode method = new MethodCode(file, caller.getMethodName() + caller.getDescriptor(), 0);
+    List<AbstractInsnNode> code = method.instructions();
+    // A coverage tool shifts the positions, but not the lines.
+    List<AbstractInsnNode> inLine = code.stream()
+        .filter(each ->
+            MethodCode.invoked(each).matches(invoked) && lineOf(each) == caller.getLineNumber())
+        .toList();
+    for (AbstractInsnNode call : inLine) {
+      int at = code.indexOf(call);
+      Handle body = MethodCode.lambdaBody(code.get(at - 1));
+      if (body != null
+          && (inLine.size() == 1 || method.positionOf(call) == caller.getByteCodeIndex())) {
+        return Optional.of(new LambdaCall(
+            method.assignedBy(
+                code.get(at + (code.get(at + 1).getOpcode() == Opcodes.CHECKCAST ? 2 : 1))),
+            lastCallOf(file, body.getName() + body.getDesc())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static int lineOf(AbstractInsnNode instruction) {
+    for (AbstractInsnNode each = instruction; each != null; each = each.getPrevious()) {
+      if (each instanceof LineNumberNode number) {
+        return number.line;
+      }
+    }
+    return -1;
+  }
+
+  private static Optional<String> lastCallOf(byte[] file, String body) {
+    if (!body.contains("lambda$")) {
+      return Optional.of(body);
+    }
+    List<AbstractInsnNode> code = new MethodCode(file, body, ClassReader.SKIP_DEBUG).instructions();
+    return code.size() > 2
+            && code.get(code.size() - 2).getOpcode() == Opcodes.POP
+            && code.get(code.size() - 3) instanceof MethodInsnNode call
+        ? Optional.of(call.name + call.desc)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,47 @@
+package io.supervised.workflow;
+
+import io.supervised.cdi.repetition.ObjectSnapshot;
+import java.lang.reflect.Field;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects what the body of a step has captured, because a replay would lose a change of that. It covers storable values
+ * and the classes of the workflow's own archive, and so ignores the services and resources of libraries.
+ */
+record StepCaptures(Values values, Class<?> workflowClass) implements ObjectSnapshot.Selection {
+
+  ObjectSnapshot of(Object body) {
+    ObjectSnapshot snapshot = new ObjectSnapshot(this);
+    Values.fieldValuesOf(body).forEach(captured -> snapshot.add(body, captured));
+    return snapshot;
+  }
+
+  @Override
+  public boolean isOwn(Class<?> type) {
+    return type.isHidden()
+        || (type != Replay.class
+            && type.getProtectionDomain() == workflowClass.getProtectionDomain());
+  }
+
+  @Override
+  public boolean follows(Field field) {
+    return Values.isData(field);
+  }
+
+  @Override
+  public boolean remembers(Object source, Object object, @Nullable Field field) {
+    return field == null || Values.isData(field);
+  }
+
+  /** An iterator is opaque, and is captured to be advanced. */
+  @Override
+  public boolean isConsumed(Object source, Object object) {
+    return object instanceof Iterator;
+  }
+
+  @Override
+  public @Nullable Object formOf(Object object) {
+    return object instanceof Steps ? null : values.formOf(object).orElse(null);
+  }
+}
