@@ -100,4 +100,13 @@ class UnitGoldenTest {
   private static List<String> parts(String label) {
     return List.of(text(label).split("\\|", -1));
   }
+
+  /** Commit c93d7a38 has introduced this receipt. */
+  @Test
+  void the_checksum_of_a_key_has_its_stored_id_and_value() {
+    assertThat(LockedRecord.idOfChecksum("a3b3835a-0cc2-6f63-74ea-4e9944893565"))
+        .hasToString("33f9a21b-7050-35ea-b59a-e06ed873d43a");
+    assertThat(PassedKeys.checksumOf(List.of("account/a", "account/b")))
+        .isEqualTo(4766768032813312736L);
+  }
 }
