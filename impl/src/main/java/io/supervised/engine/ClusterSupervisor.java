@@ -162,6 +162,11 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * @throws StartupException if the node can't join; nothing is left running
    */
   public synchronized void start() {
+    slot.startupCalls.observersRun = false;
+    startOnce();
+  }
+
+  private synchronized void startOnce() {
     if (slot.current().isPresent()) {
       return;
     }
@@ -280,13 +285,15 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /**
    * Defers the start until {@link #start} is called, or until a call to this supervisor, its children or its named
-   * supervisors needs the node. That caller waits for the start, and receives any exception from it.
+   * supervisors needs the node. That caller waits for the start, and receives any exception from it. Until
+   * {@link #start}, calls also wait for the end of a restore that the node finds incomplete, without a deadline.
    */
   public synchronized void startWhenNeeded() {
     if (slot.current().isEmpty()) {
+      slot.startupCalls.observersRun = true;
       slot.startLazilyWith(() -> {
         if (!Thread.holdsLock(this)) { // a call from within the start must not start it again
-          start();
+          startOnce();
         }
       });
     }

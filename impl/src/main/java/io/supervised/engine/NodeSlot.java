@@ -33,6 +33,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
   final List<SupervisedBean> beans;
+  final StartupCalls startupCalls = new StartupCalls();
   private final Duration deadline;
   private final boolean queriesBlock;
   private volatile @Nullable Node node;
@@ -139,10 +140,19 @@ final class NodeSlot implements ChildReference.RouterProvider {
    */
   Node nodeFor(String operation, Optional<Duration> within) {
     awaitStart(operation, within.orElse(deadline));
-    return node()
+    Node running = node()
         .orElseThrow(() -> startFailure()
             .map(cause -> notStarted(operation, cause))
             .orElseGet(() -> EngineLog.LOG.commandWithoutNode(operation)));
+    awaitRestore(running);
+    return running;
+  }
+
+  /** The start of the node itself must end, so that its admin endpoint accepts a restore. */
+  private void awaitRestore(Node running) {
+    if (pending == null) {
+      startupCalls.awaitRestore(running.parts().segments.pause(), () -> node == running);
+    }
   }
 
   /** Refuses a query of the registry on an event loop, if it may wait for a database or another node. */
@@ -202,11 +212,15 @@ final class NodeSlot implements ChildReference.RouterProvider {
   }
 
   private Node nodeForCall(String child) {
-    return node()
+    Node running = node()
         .orElseThrow(() -> startFailure()
             .map(cause -> notStarted(describeCall(child), cause))
             .orElseGet(() -> EngineLog.LOG.callWithoutNode(
                 child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet())));
+    if (running.parts().segments.pause().covers(child)) {
+      awaitRestore(running);
+    }
+    return running;
   }
 
   private static String describeCall(String child) {

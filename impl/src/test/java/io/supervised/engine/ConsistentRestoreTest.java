@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -104,11 +105,41 @@ class ConsistentRestoreTest {
       assertThat(command(nodes.get(0), 1, "backup", backup(), "--overwrite")).contains("SUPV01480");
       assertThat(bank.payments).hasValue(payments);
 
+      Future<Long> listener = background.submit(() -> contextInitialized(nodes.get(0)));
+      await().atMost(SOON).until(() -> log.with("SUPV04821").size() == 1);
       command(nodes.get(1), 0, "restore", backup(), "--replace");
+      assertThat(listener).succeedsWithin(SOON);
       assertThat(nodes).allMatch(node -> node.health().ready());
       await().atMost(SOON).until(() -> bank.payments.get() > payments);
       bank.paying.set(false);
       assertThat(total(nodes.get(0))).isEqualTo(TOTAL);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PARTITIONED_DIRECTORY", "PARTITIONED_STRICT_DATABASE"})
+  void a_starting_application_waits_until_an_interrupted_restore_is_repeated(Mode mode) {
+    try (TransferBank bank = bank(mode)) {
+      ClusterSupervisor first = bank.open("a").get(0);
+      command(first, 0, "backup", backup());
+      assertThat(command(first, 0, "restore", backup(), "--replace")).doesNotContain("SUPV07208");
+      account(first, ACCOUNTS).add(1);
+      account(first, ACCOUNTS + 1).add(1);
+      first.entities(Account.class).delete(id(ACCOUNTS + 1));
+      assertThatThrownBy(
+              () -> new SteppedRestore(first, backup(), true).halfway(SteppedRestore::fail))
+          .hasMessageContaining("SUPV01466");
+      first.close();
+
+      ClusterSupervisor node = bank.create("a");
+      node.startWhenNeeded();
+      Future<Long> observer = background.submit(() -> account(node, 0).add(0));
+      await().atMost(SOON).until(() -> log.with("SUPV04821").size() == 1);
+      assertThat(command(node, 0, "status")).contains("restore-incomplete");
+      assertThat(command(node, 0, "restore", backup(), "--replace"))
+          .contains("is 1, including [account/" + id(ACCOUNTS) + "]");
+
+      assertThat(observer).succeedsWithin(SOON).isEqualTo(TOTAL / ACCOUNTS);
     }
   }
 
@@ -237,5 +268,10 @@ class ConsistentRestoreTest {
 
   private long total(ClusterSupervisor node) {
     return TransferBank.total(node, folder.resolve("scratch"));
+  }
+
+  /** Has the name by which a server calls a servlet listener. */
+  private static long contextInitialized(ClusterSupervisor node) {
+    return account(node, 0).add(0);
   }
 }

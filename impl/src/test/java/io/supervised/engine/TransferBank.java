@@ -208,6 +208,12 @@ final class TransferBank implements AutoCloseable {
   }
 
   ClusterSupervisor start(String name) {
+    ClusterSupervisor node = create(name);
+    node.start();
+    return node;
+  }
+
+  ClusterSupervisor create(String name) {
     EntityType type = new EntityType("account");
     OnDemand demand = new OnDemand(
         type.names(),
@@ -251,7 +257,6 @@ final class TransferBank implements AutoCloseable {
         SupervisorListener.NONE,
         getClass().getClassLoader()));
     nodes.register(node.get());
-    node.get().start();
     return node.get();
   }
 

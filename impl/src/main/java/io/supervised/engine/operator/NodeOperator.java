@@ -38,6 +38,9 @@ public interface NodeOperator {
 
   CompletionStage<List<Problem>> problems();
 
+  /** The time by which this node expires entities and fires reminders, in epoch milliseconds. */
+  CompletionStage<Long> wallClock();
+
   /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */
   CompletionStage<List<String>> saveStates();
 

@@ -247,4 +247,10 @@ public interface BackupLog extends BasicLogger {
       value =
           "No backup was taken, because the node could not buffer it in %s: %s. Check that java.io.tmpdir is writable and has room for the backup")
   NotExecutedException imageNotBuffered(String directory, String reason);
+
+  @Message(
+      id = 7208,
+      value =
+          "The number of children that the backup lacks and that remain unchanged is %d, including %s. They may not fit the restored children. Delete them, or restore into an empty store")
+  String newerRemain(long count, List<String> examples);
 }

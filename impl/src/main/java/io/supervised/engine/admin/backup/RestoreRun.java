@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 final class RestoreRun {
 
   private static final int MAX_WARNINGS = 100;
+  private static final int MAX_NEWER_NAMES = 5;
   private static final int MAX_PENDING_TERMINATIONS = 64;
 
   enum Mode {
@@ -58,6 +59,11 @@ final class RestoreRun {
   private final List<String> warnings = new ArrayList<>();
   private final AtomicLong steps = new AtomicLong();
   private long skipped;
+
+  /** The children that a replacement leaves, although the backup lacks them. */
+  private long newer;
+
+  private final List<String> newerNames = new ArrayList<>();
 
   /** The last round in which an entry of the backup was written; final after the first pass. */
   private long lastRound;
@@ -89,7 +95,7 @@ final class RestoreRun {
       loadAll(backup, entry -> !RestoreOrder.isOccupied(entry));
       loadAll(backup, RestoreOrder::isOccupied);
       if (mode == Mode.REPLACE) {
-        endNewerUnitKeys();
+        reviewNewerChildren();
       }
       backup.read(this::activate);
       activations.flush();
@@ -106,6 +112,9 @@ final class RestoreRun {
     List<String> notes = new ArrayList<>();
     summary.trailer().warnings().stream().map(BackupLog.LOG::takenWithWarning).forEach(notes::add);
     node.transactionalBeans().map(BackupLog.LOG::rowsNotRestored).ifPresent(notes::add);
+    if (newer > 0) {
+      notes.add(BackupLog.LOG.newerRemain(newer, newerNames));
+    }
     notes.forEach(BackupLog.LOG::warn);
     return new RestoreResult(restored, skipped, Warning.of(warnings), Warning.of(notes));
   }
@@ -156,22 +165,28 @@ final class RestoreRun {
     });
   }
 
-  /** A key that the backup lacks would replay the result of a unit of work that the restore has undone. */
-  private void endNewerUnitKeys() {
+  /**
+   * Counts the children that the backup lacks. It ends the keys among them, which would replay the result of a unit of
+   * work that the restore has undone.
+   */
+  private void reviewNewerChildren() {
     Deque<CompletableFuture<Reply>> pending = new ArrayDeque<>();
     for (int home = 0; home < node.segments(); home++) {
-      node.registry()
-          .listings()
-          .currentIn(home, List.of(EntityType.UNIT_KEYS))
-          .forEach((name, entry) -> {
-            if (name.startsWith(EntityType.UNIT_KEYS + "/") && isNewer(name, entry)) {
-              String registrar = RegistrarNames.of(node.lookup().segmentOf(name));
-              pending.add(node.submit(registrar, holder -> holder.terminate(name, id, true)));
-              if (pending.size() == MAX_PENDING_TERMINATIONS) {
-                node.await(pending.remove());
-              }
-            }
-          });
+      node.registry().listings().currentIn(home, List.of()).forEach((name, entry) -> {
+        if (!BackupContext.isName(name)
+            || name.startsWith(LockTable.PREFIX)
+            || !isNewer(name, entry)) {
+          return;
+        } else if (name.startsWith(EntityType.UNIT_KEYS + "/")) {
+          String registrar = RegistrarNames.of(node.lookup().segmentOf(name));
+          pending.add(node.submit(registrar, holder -> holder.terminate(name, id, true)));
+          if (pending.size() == MAX_PENDING_TERMINATIONS) {
+            node.await(pending.remove());
+          }
+        } else if (++newer <= MAX_NEWER_NAMES) {
+          newerNames.add(name);
+        }
+      });
     }
     pending.forEach(node::await);
   }

@@ -58,6 +58,11 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
   }
 
   @Override
+  public CompletionStage<Long> wallClock() {
+    return CompletableFuture.completedFuture(parts.host.deliveries().clock().millis());
+  }
+
+  @Override
   public CompletionStage<List<Problem>> problems() {
     return CompletableFuture.completedFuture(parts.lifecycle.problems());
   }

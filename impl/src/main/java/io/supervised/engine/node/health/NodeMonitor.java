@@ -81,6 +81,10 @@ public final class NodeMonitor {
     this.problems = new ClusterProblems(survey, lifecycle::problems);
 
     lifecycle.reports(membership::problems);
+    ClockOffsets clocks = new ClockOffsets();
+    lifecycle.reportsOne(clocks::problem);
+    lifecycle.everyBlocking(
+        ClockOffsets.INTERVAL, () -> clocks.check(survey, host.deliveries().clock()));
     lifecycle.reportsOne(discoveryProblem);
 
     lifecycle.onJoin(

@@ -388,4 +388,17 @@ public interface EngineLog extends BasicLogger {
           "its discovery database has been unavailable for longer than %s (supervised.transport.outage-tolerance)."
               + " Make the database available again")
   String databaseUnavailable(@FormatWith(DurationText.class) Duration tolerance);
+
+  @Message(
+      id = 4820,
+      value =
+          "The clock of node '%s' is about %d s ahead of that of node '%s'. Expiry, reminders and rate limits can be wrong by that much. Synchronize the clocks of all hosts, for example with NTP")
+  String clockOffset(String ahead, long seconds, String behind);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4821,
+      value =
+          "The start of the application waits, because it uses a child while the restore of a backup is running or was interrupted. Repeat an interrupted restore through the admin endpoint of any node, including this one")
+  void startAwaitsRestore();
 }

@@ -36,6 +36,7 @@ public final class RestorePause {
   private volatile Predicate<String> exempt = child -> false;
   private volatile @Nullable ChildEntry newest;
   private volatile boolean paused;
+  private volatile boolean sinceJoin;
 
   /** Follows {@link #paused} once the children have been asked to stop, so that a refused call crashes none. */
   private volatile boolean refusing;
@@ -61,6 +62,11 @@ public final class RestorePause {
 
   public boolean isInEffect() {
     return paused;
+  }
+
+  /** Whether the node has joined during the pause, and so has run no child yet. */
+  public boolean hasLastedSinceJoin() {
+    return sinceJoin;
   }
 
   /** Whether a child must not run. */
@@ -123,6 +129,9 @@ public final class RestorePause {
   /** Lets the first readiness probe see the marker. Never fails. */
   public void onJoin() {
     tryRead(Consistency.CACHED);
+    synchronized (this) {
+      sinceJoin = paused;
+    }
   }
 
   private void tryRead(Consistency consistency) {
@@ -152,6 +161,9 @@ public final class RestorePause {
       threads.execute(() -> {
         segments.forEach(segment -> segment.supervisor().reconcileAll());
         refusing = pauses;
+        if (!pauses) {
+          sinceJoin = false;
+        }
       });
     }
   }
