@@ -6,8 +6,11 @@ import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.base.stub.MemberUse.Step;
 import io.supervised.engine.base.stub.MemberUseReader;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.inject.Produces;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -32,6 +35,7 @@ final class CallGraph {
   private final ApplicationPackages application;
   private final Map<Class<?>, Map<String, Executable>> declared = new HashMap<>();
   private final Map<Class<?>, Map<String, List<MemberUse>>> code = new HashMap<>();
+  private final Map<Class<?>, List<Site>> setUp = new HashMap<>();
   private final Map<Executable, List<Executable>> callees = new HashMap<>();
 
   /** A use, and the method that contains it. */
@@ -231,6 +235,43 @@ final class CallGraph {
         .flatMap(type -> declaredBy(type).values().stream());
   }
 
+  /** The objects and lambdas that a class creates for its fields or for other beans, without their operands. */
+  Stream<Site> setUpOf(Class<?> type) {
+    return setUp
+        .computeIfAbsent(type, first -> {
+          Map<String, List<MemberUse>> methods = code.computeIfAbsent(type, this::read);
+          if (methods.isEmpty()) {
+            return List.of();
+          }
+          Collection<Executable> members = declaredBy(type).values();
+          Stream<String> names = members.stream()
+              .filter(each -> each instanceof Constructor
+                  || each.isAnnotationPresent(PostConstruct.class)
+                  || each.isAnnotationPresent(Produces.class))
+              .map(CallGraph::signature);
+          // Reflection has no static initializer, so another member stands for the place.
+          return Stream.concat(names, Stream.of("<clinit>()V"))
+              .flatMap(name -> methods.getOrDefault(name, List.of()).stream())
+              .flatMap(use -> members.stream()
+                  .limit(1)
+                  .map(any -> new Site(any, new MemberUse(use.step(), List.of(), false))))
+              .filter(site -> site.step().kind() == Kind.LAMBDA || site.name().equals("<init>"))
+              .toList();
+        })
+        .stream();
+  }
+
+  /** The class of the application that a site instantiates. */
+  Stream<Class<?>> createdBy(Site site) {
+    return site.name().equals("<init>")
+        ? Stream.<Class<?>>of(ownerOf(site)).filter(application::contains)
+        : Stream.empty();
+  }
+
+  Stream<Class<?>> ownBeans() {
+    return beans.stream().filter(application::contains);
+  }
+
   /** The sites of these methods, and of all that they can call. */
   List<Site> reachableFrom(Collection<? extends Executable> methods) {
     return CallGraph.<Executable>closure(
@@ -250,8 +291,10 @@ final class CallGraph {
     if (site.usesField() || !application.contains(owner)) {
       return Stream.empty();
     }
-    Stream<Class<?>> receivers =
-        Stream.concat(Stream.of(owner), beans.stream().filter(owner::isAssignableFrom));
+    Stream<Class<?>> created = Stream.concat(setUpOf(owner), setUpOf(site.in().getDeclaringClass()))
+        .flatMap(this::createdBy);
+    Stream<Class<?>> receivers = Stream.concat(
+        Stream.of(owner), Stream.concat(beans.stream(), created).filter(owner::isAssignableFrom));
     return Stream.concat(
         innerMethods(site), receivers.flatMap(type -> target(site, type).stream()));
   }

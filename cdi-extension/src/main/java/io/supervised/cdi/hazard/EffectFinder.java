@@ -5,12 +5,15 @@ import io.supervised.cdi.hazard.MethodEffects.Action;
 import io.supervised.cdi.hazard.MethodEffects.Effect;
 import io.supervised.cdi.hazard.ValueFlow.Value;
 import io.supervised.engine.base.stub.MemberUse.Kind;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.Buffer;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +31,7 @@ final class EffectFinder {
 
   private static final Pattern CHANGING = Pattern.compile(
       "(add|put|remove|poll|offer|set|replace|compute|append|delete|getAnd|compareAnd|increment|decrement|accumulate|update).*"
-          + "|pop|push|take|drainTo|clear|sort|retainAll|merge|insert|reverse|shuffle|swap|fill|rotate|copy|flip|roll|and|andNot|x?or");
+          + "|pop|push|take|clear|sort|retainAll|merge|insert|reverse|shuffle|swap|fill|rotate|copy|flip|roll|and|andNot|x?or");
   private static final Pattern ADVANCING = Pattern.compile(
       "(next|read|skip|previous).*|find|results|lines|transferTo|forEachRemaining|tryAdvance");
   private static final Pattern REWINDING = Pattern.compile("reset|beforeFirst|first|absolute|seek");
@@ -50,7 +53,11 @@ final class EffectFinder {
   /** The fields of the lambdas among the classes, by the values that they may have captured. */
   private final Map<Value, Set<Field>> captures = new HashMap<>();
 
-  private final List<Site> lambdas = new ArrayList<>();
+  private final Set<Site> lambdas = new HashSet<>();
+
+  /** The classes whose instances the code may call. */
+  private final Set<Class<?>> receivers = new HashSet<>();
+
   private final Map<Object, Set<Effect>> effects = new HashMap<>();
   private final Set<Object> followed = new HashSet<>();
 
@@ -68,23 +75,81 @@ final class EffectFinder {
     this.method = method;
     this.classes = Set.copyOf(classes);
     classes.stream().filter(Class::isHidden).forEach(this::findLambdas);
-    this.sites = List.copyOf(CallGraph.<Site>closure(
-        Stream.concat(graph.sitesIn(method), lambdas.stream()),
-        site ->
-            Stream.concat(graph.calleesOf(site), implementationsOf(site)).flatMap(graph::sitesIn)));
+    receivers.addAll(classes);
+    Set<Site> reached;
+    do {
+      reached = CallGraph.closure(
+          Stream.concat(graph.sitesIn(method), lambdas.stream()),
+          site -> Stream.concat(graph.calleesOf(site), implementationsOf(site))
+              .flatMap(graph::sitesIn));
+    } while (addReceivers(reached));
+    this.sites = List.copyOf(reached);
     this.flow = new ValueFlow(graph, sites);
   }
 
+  /** Adds the objects and lambdas that this code, its classes or a producer create, and returns whether any is new. */
+  private boolean addReceivers(Set<Site> reached) {
+    List<Class<?>> functions = reached.stream()
+        .filter(site -> site.operands() > 1 && CallGraph.invokesFunction(site))
+        .<Class<?>>map(CallGraph::ownerOf)
+        .toList();
+    Stream<Class<?>> providers = graph
+        .ownBeans()
+        .filter(bean -> functions.stream().anyMatch(function -> provides(bean, function)));
+    List<Class<?>> types = Stream.concat(
+            providers, reached.stream().map(site -> site.in().getDeclaringClass()))
+        .distinct()
+        .toList();
+    List<Site> setUp = types.stream().flatMap(graph::setUpOf).toList();
+    int known = receivers.size() + lambdas.size();
+    receivers.addAll(types);
+    Stream.concat(reached.stream(), setUp.stream())
+        .flatMap(graph::createdBy)
+        .forEach(receivers::add);
+    setUp.stream()
+        .filter(site ->
+            site.step().kind() == Kind.LAMBDA && !functions.isEmpty() && !graph.usesLibrary(site))
+        .forEach(lambdas::add);
+    return receivers.size() + lambdas.size() > known;
+  }
+
+  private boolean provides(Class<?> bean, Class<?> function) {
+    return function.isAssignableFrom(bean)
+        || graph
+            .methodsOf(bean)
+            .anyMatch(each -> each.isAnnotationPresent(Produces.class)
+                && function.isAssignableFrom(((Method) each).getReturnType()));
+  }
+
+  private static boolean fires(Site site) {
+    return CallGraph.ownerOf(site) == Event.class && site.name().equals("fire");
+  }
+
+  private static boolean isObserver(Executable code) {
+    return Stream.of(code.getParameters())
+        .anyMatch(each -> each.isAnnotationPresent(Observes.class));
+  }
+
   private Stream<Executable> implementationsOf(Site site) {
-    return classes.stream()
-        .filter(type ->
-            !type.isHidden() && site.usesMethod() && CallGraph.ownerOf(site).isAssignableFrom(type))
+    if (fires(site)) {
+      return graph.ownBeans().flatMap(graph::methodsOf).filter(EffectFinder::isObserver);
+    }
+    Class<?> owner = CallGraph.ownerOf(site);
+    return receivers.stream()
+        .filter(type -> !type.isHidden()
+            && site.usesMethod()
+            && site.step().kind() != Kind.DIRECT_CALL
+            && owner.isAssignableFrom(type))
         .flatMap(type -> graph.find(type, site.step().member()).stream());
   }
 
   /** The class of a lambda does not name its body, so this takes each one of its class that captures the same types. */
   private void findLambdas(Class<?> lambda) {
     Field[] fields = lambda.getDeclaredFields();
+    if (Iterable.class.isAssignableFrom(lambda)) {
+      Stream.of(fields)
+          .forEach(field -> record(field, new Effect(Action.ADVANCE, Object.class, "")));
+    }
     Stream.of(lambda.getNestHost().getNestMembers())
         .filter(type -> lambda.getName().startsWith(type.getName() + "$$"))
         .flatMap(graph::methodsOf)
@@ -117,7 +182,7 @@ final class EffectFinder {
 
   MethodEffects find() {
     var unused = CallGraph.closure(sites.stream().flatMap(this::tracesOf), this::stepBack);
-    if (effects.containsKey(MethodEffects.ANYWHERE)) {
+    if (followed.contains(MethodEffects.ANYWHERE)) {
       IntStream.rangeClosed(1, method.getParameterCount()).forEach(followed::add);
       sites.stream()
           .filter(site -> site.step().kind() == Kind.READ)
@@ -160,6 +225,9 @@ final class EffectFinder {
           : Stream.empty();
     } else if (name.equals("arraycopy")) {
       return trace(site, 2, change(site, Object.class, ""));
+    } else if (name.equals("drainTo") || name.equals("toCollection")) {
+      return ValueFlow.operandsFrom(site, 0)
+          .map(each -> new Trace(each, change(site, Collection.class, ""), each.is(Kind.LAMBDA)));
     } else if (CHANGING.matcher(name).matches() || Buffer.class.isAssignableFrom(owner)) {
       boolean anyType = site.step().kind() == Kind.DIRECT_CALL || owner == Map.Entry.class;
       return trace(site, 0, change(site, anyType ? Object.class : owner, ""));
@@ -205,6 +273,10 @@ final class EffectFinder {
     if (value.is(Kind.PARAMETER)) {
       if (value.in().equals(method)) {
         record(value.step().index(), effect);
+      } else if (isObserver(value.in()) && !value.isThis()) {
+        return sites.stream()
+            .filter(EffectFinder::fires)
+            .flatMap(firing -> trace(firing, 1, effect, trace.element()));
       }
       return flow.callersOf(value.in()).stream()
           .flatMap(caller -> trace(caller, value.step().index(), effect, trace.element()));
@@ -212,6 +284,13 @@ final class EffectFinder {
     Stream<Trace> same =
         flow.sources(value).map(source -> new Trace(source, effect, trace.element()));
     Site producer = flow.producer(value).findAny().orElse(null);
+    if (producer != null && readsNewObject(producer)) {
+      // That field of an argument is another one, so only what the code has put into this one
+      // counts.
+      return (value.is(Kind.READ) ? Stream.of(value) : flow.sources(value))
+          .flatMap(flow::sources)
+          .map(source -> new Trace(source, effect, trace.element()));
+    }
     if (producer != null && value.is(Kind.READ)) {
       Optional<Field> field = CallGraph.fieldOf(value.in(), value.step())
           .filter(each -> !ObjectKinds.isValue(each.getType()));
@@ -236,6 +315,31 @@ final class EffectFinder {
                 && !COPIES.matcher(producer.name()).matches())
         ? Stream.concat(same, flow.ingredients(value).map(part -> new Trace(part, effect, true)))
         : same;
+  }
+
+  /** Whether a site reads a field of an object that the code has created, directly or with a getter. */
+  private boolean readsNewObject(Site site) {
+    List<Value> results = flow.sources(new Value(site)).toList();
+    boolean getter = site.operands() == 1
+        && results.size() == 1
+        && results.get(0).is(Kind.READ)
+        && flow.producer(results.get(0))
+            .flatMap(read -> ValueFlow.operand(read, 0))
+            .allMatch(Value::isThis);
+    return (site.step().kind() == Kind.READ || getter)
+        && CallGraph.closure(ValueFlow.operand(site, 0), flow::sources).stream()
+            .allMatch(each -> each.is(Kind.NEW)
+                || (!each.is(Kind.READ)
+                    && !isFromOutside(each)
+                    && flow.sources(each).findAny().isPresent()));
+  }
+
+  private boolean isFromOutside(Value value) {
+    return captures.containsKey(value)
+        || (value.is(Kind.PARAMETER)
+            && (value.in().equals(method)
+                || flow.callersOf(value.in()).stream()
+                    .anyMatch(caller -> caller.step().kind() == Kind.LAMBDA)));
   }
 
   private void record(Object source, @Nullable Effect effect) {

@@ -39,7 +39,7 @@ final class AsynchronousRuns {
     CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
     CompletableFuture<@Nullable Object> earlier = begin(own);
     if (earlier != null && Waits.join(earlier.handle((result, failed) -> failed == null))) {
-      return Waits.join(earlier);
+      return earlier.getNow(null);
     }
     try {
       Object result = unit.run(() -> mayCommit(own));

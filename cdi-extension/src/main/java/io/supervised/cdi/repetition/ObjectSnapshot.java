@@ -1,7 +1,5 @@
 package io.supervised.cdi.repetition;
 
-import io.supervised.Keep;
-import io.supervised.Stateful;
 import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import java.lang.reflect.Array;
@@ -55,10 +53,8 @@ public final class ObjectSnapshot {
     /** Whether an object is a cursor that will have been advanced. */
     boolean isConsumed(Object source, Object object);
 
-    /** Whether an object is the instance of the calling child, the only bean whose kept fields count. */
-    default boolean isCaller(Object object) {
-      return false;
-    }
+    /** Called for each bean on the way, and for each that a function has captured. None is remembered. */
+    default void metBean(Object bean) {}
 
     /** A value that changes with an object of a library; null if there is none. */
     default @Nullable Object formOf(Object object) {
@@ -66,20 +62,16 @@ public final class ObjectSnapshot {
     }
   }
 
-  /** Who else may change an object. */
-  enum Sharing {
-    UNKNOWN,
-    /** It is thread-safe or captured by a function, or lies within such an object. */
-    OTHER_THREADS,
-    /** It is a part of the calling child's state. */
-    NOBODY
-  }
-
-  /** An object on its way; {@code container} is the outermost one around it, or null. */
+  /**
+   * An object on its way.
+   *
+   * @param shared whether it is thread-safe or captured by a function, or lies within such an object
+   * @param container the outermost one around it, or null
+   */
   record Place(
       Object object,
       Object source,
-      Sharing sharing,
+      boolean shared,
       @Nullable Object container) {
 
     Object outermost() {
@@ -110,7 +102,18 @@ public final class ObjectSnapshot {
 
   /** Remembers the chosen parts within an object. */
   public ObjectSnapshot add(Object source, @Nullable Object root) {
-    for (reach(root, source, Sharing.UNKNOWN, null); !next.isEmpty(); ) {
+    reach(root, source, false, null);
+    return visitReached();
+  }
+
+  /** Remembers some fields of a bean, and the chosen parts within them. */
+  ObjectSnapshot addFields(Object bean, List<Field> fields) {
+    fields.forEach(field -> visit(new Place(bean, bean.getClass(), false, null), field, field));
+    return visitReached();
+  }
+
+  private ObjectSnapshot visitReached() {
+    while (!next.isEmpty()) {
       visit(next.pop());
     }
     return this;
@@ -118,6 +121,14 @@ public final class ObjectSnapshot {
 
   public boolean contains(Object object) {
     return seen.values().stream().anyMatch(objects -> objects.contains(object));
+  }
+
+  /** Elements come first, because their hash codes may depend on their fields. */
+  List<Part> changedParts() {
+    List<Part> changed = new ArrayList<>(parts);
+    changed.removeIf(part -> !part.changed().getAsBoolean());
+    Collections.reverse(changed);
+    return changed;
   }
 
   /** The objects that have changed. A container stands for all that lies within it. */
@@ -131,12 +142,12 @@ public final class ObjectSnapshot {
   }
 
   private void reach(
-      @Nullable Object value, Object source, Sharing sharing, @Nullable Object container) {
+      @Nullable Object value, Object source, boolean shared, @Nullable Object container) {
     if (value != null
         && !ObjectKinds.isValue(value.getClass())
         && seen.computeIfAbsent(source, first -> Collections.newSetFromMap(new IdentityHashMap<>()))
             .add(value)) {
-      next.add(new Place(value, source, sharing, container));
+      next.add(new Place(value, source, shared, container));
     }
   }
 
@@ -144,22 +155,19 @@ public final class ObjectSnapshot {
     Object object = reached.object();
     Class<?> type = object.getClass();
     boolean own = selection.isOwn(type);
-    if (selection.isCaller(object)) {
-      Place caller = new Place(object, reached.source(), Sharing.NOBODY, null);
-      ObjectKinds.fieldsOf(type).stream()
-          .filter(field -> object instanceof Stateful || field.isAnnotationPresent(Keep.class))
-          .forEach(field -> visit(caller, field, field));
-    } else if (selection.isConsumed(reached.source(), object)) {
+    if (selection.isConsumed(reached.source(), object)) {
       inputs.add(new Part(reached, "", () -> true, null));
     } else if (!(own || type.isRecord() || type.isArray() || type.getClassLoader() == null)) {
       rememberForm(reached);
-    } else if (!ObjectKinds.isManaged(type)) {
-      Place place = reached.sharing() == Sharing.UNKNOWN && ObjectKinds.isThreadSafe(type)
-          ? new Place(object, reached.source(), Sharing.OTHER_THREADS, reached.container())
+    } else if (ObjectKinds.isManaged(type)) {
+      selection.metBean(object);
+    } else {
+      Place place = ObjectKinds.isThreadSafe(type)
+          ? new Place(object, reached.source(), true, reached.container())
           : reached;
       Object[] elements = elementsOf(object);
       for (Object element : elements) {
-        reach(element, place.source(), place.sharing(), place.outermost());
+        reach(element, place.source(), place.shared(), place.outermost());
       }
       if (selection.remembers(place.source(), object, null)) {
         rememberContent(place, elements);
@@ -176,8 +184,8 @@ public final class ObjectSnapshot {
     Object value = ObjectPath.valueOf(field, owner);
     if (source != field
         || selection.follows(field)
-        || (captures && value != null && selection.isCaller(value))) {
-      reach(value, source, captures ? Sharing.OTHER_THREADS : place.sharing(), place.container());
+        || (captures && value != null && ObjectKinds.isManaged(value.getClass()))) {
+      reach(value, source, captures || place.shared(), place.container());
     }
     if (!Modifier.isFinal(field.getModifiers())
         && selection.remembers(place.source(), owner, field)) {
@@ -233,7 +241,7 @@ public final class ObjectSnapshot {
       byElements.accept(null);
     } else if (object instanceof Collection<?> collection) {
       byElements.accept(() -> refill((Collection<Object>) collection, Arrays.asList(elements)));
-      if (object instanceof Queue && place.sharing() == Sharing.OTHER_THREADS) {
+      if (object instanceof Queue && place.shared()) {
         inputs.add(new Part(place, "", () -> collection.size() < elements.length, null));
       }
     } else if (object instanceof Map<?, ?> map) {

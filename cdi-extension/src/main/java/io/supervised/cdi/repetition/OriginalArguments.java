@@ -10,16 +10,12 @@ import io.supervised.cdi.hazard.MethodEffects.Action;
 import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.cdi.repetition.ObjectSnapshot.Part;
 import io.supervised.cdi.repetition.ObjectSnapshot.Place;
-import io.supervised.cdi.repetition.ObjectSnapshot.Sharing;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.commit.CallTransactions;
-import io.supervised.engine.child.commit.Savepoint;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +43,7 @@ final class OriginalArguments implements AutoCloseable {
   private final @Nullable Recording recording;
 
   /** Null unless the calling child has passed its own instance. */
-  private final @Nullable Savepoint caller;
+  private final @Nullable CallerState caller;
 
   private final Map<PartKey, Use> uses = new HashMap<>();
 
@@ -79,9 +75,9 @@ final class OriginalArguments implements AutoCloseable {
     this.method = invocation.getMethod();
     this.arguments = invocation.getParameters().clone();
     this.recording = areValues(arguments) ? null : record(code.get());
-    this.caller = recording == null || !recording.hasCaller
+    this.caller = recording == null || recording.instance == null
         ? null
-        : requireNonNull(CallTransactions.current()).savepoint(true);
+        : new CallerState(recording.instance, requireNonNull(CallTransactions.current()));
     if (recording != null) {
       recording.snapshot.parts.forEach(
           part -> uses.computeIfAbsent(new PartKey(part), OriginalArguments::register));
@@ -175,10 +171,10 @@ final class OriginalArguments implements AutoCloseable {
       }
     }
     resetCaller();
-    for (Part part : recording.changedParts()) {
+    for (Part part : recording.snapshot.changedParts()) {
       Place place = part.place();
       if (part.reset() == null
-          || place.sharing() == Sharing.OTHER_THREADS
+          || place.shared()
           || requireNonNull(uses.get(new PartKey(part))).byTwoThreads
           || recording.effects.can(
               Action.CHANGE_UNDER_LOCK, place.source(), place.object(), part.field())) {
@@ -194,21 +190,14 @@ final class OriginalArguments implements AutoCloseable {
 
   /** Rolls back a calling entity that has passed its own instance, because the unit has failed. */
   void rollBackCaller() {
-    CallTransactions call = caller == null ? null : CallTransactions.current();
-    if (call != null && call.isAtomic()) {
+    if (caller != null && caller.atomic) {
       resetCaller();
     }
   }
 
-  /** The savepoint comes last, because it would replace objects to which the calling method may still refer. */
   private void resetCaller() {
-    if (recording != null && caller != null) {
-      recording.changedParts().stream()
-          .filter(part -> part.place().sharing() == Sharing.NOBODY)
-          .forEach(this::reset);
-      if (caller.hasChanged() && !caller.rollBack()) {
-        throw consumed("calling child");
-      }
+    if (caller != null && !caller.reset()) {
+      throw consumed("calling child");
     }
   }
 
@@ -230,21 +219,17 @@ final class OriginalArguments implements AutoCloseable {
     final MethodEffects effects;
     final ObjectSnapshot snapshot = new ObjectSnapshot(this);
     final Map<Class<?>, Boolean> own = new HashMap<>();
-    boolean hasCaller;
+
+    /** That of the calling child, if the arguments lead to it. */
+    @Nullable
+    Object instance;
+
     private final ApplicationPackages application =
         ApplicationPackages.of(List.of(method.getDeclaringClass()));
     private final @Nullable CallTransactions call = CallTransactions.current();
 
     Recording(MethodEffects effects) {
       this.effects = effects;
-    }
-
-    /** Elements come first, because their hash codes may depend on their fields. */
-    List<Part> changedParts() {
-      List<Part> changed = new ArrayList<>(snapshot.parts);
-      changed.removeIf(part -> !part.changed().getAsBoolean());
-      Collections.reverse(changed);
-      return changed;
     }
 
     @Override
@@ -272,10 +257,10 @@ final class OriginalArguments implements AutoCloseable {
     }
 
     @Override
-    public boolean isCaller(Object object) {
-      boolean found = call != null && call.owns(object);
-      hasCaller |= found;
-      return found;
+    public void metBean(Object bean) {
+      if (call != null && call.owns(bean)) {
+        instance = bean;
+      }
     }
   }
 }

@@ -161,7 +161,7 @@ class CodeInspectionTest {
       List.of(1).forEach(each -> self.cents += each);
       Optional.empty().ifPresentOrElse(any -> {}, this::add);
       new Inner().add();
-      Optional.of(this).ifPresent(own -> own.cents++);
+      List.of(this).forEach(own -> own.cents++);
       edit(own -> own.cents++);
       new Polite().add();
       return View.of(this);

@@ -66,6 +66,25 @@ class OriginalArgumentsTest {
     }
   }
 
+  enum Plan {
+    INSTALMENT {
+      @Override
+      void apply(Order order) {
+        order.pay();
+      }
+    };
+
+    abstract void apply(Order order);
+  }
+
+  static class Rules {
+    static final List<Consumer<Order>> ALL = List.of(order -> order.notes.add("checked"));
+
+    static void apply(Order order) {
+      ALL.forEach(rule -> rule.accept(order));
+    }
+  }
+
   @SuppressWarnings("JavaUtilDate") // applications still pass it
   static class Units {
 
@@ -105,6 +124,23 @@ class OriginalArgumentsTest {
       each.remove();
     }
 
+    void payByPlan(List<Order> orders) {
+      Plan.INSTALMENT.apply(orders.get(0));
+    }
+
+    void payByRule(List<Order> orders) {
+      Rules.apply(orders.get(0));
+    }
+
+    void payByCommand(List<Order> orders) {
+      Command command = new Payment(orders.get(0));
+      command.execute();
+    }
+
+    void payEach(Iterable<Order> orders) {
+      orders.forEach(Order::pay);
+    }
+
     void execute(List<Command> commands) {
       commands.forEach(Command::execute);
     }
@@ -114,6 +150,7 @@ class OriginalArgumentsTest {
       listener.accept(order);
       List<Order> all = new ArrayList<>(order.siblings);
       all.add(order);
+      new Order().notes().addAll(order.notes());
       return all.size() + order.notes.size();
     }
 
@@ -184,7 +221,16 @@ class OriginalArgumentsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"payCollected", "payGrouped", "payAndRemove"})
+  @ValueSource(
+      strings = {
+        "payCollected",
+        "payGrouped",
+        "payAndRemove",
+        "payByPlan",
+        "payByRule",
+        "payByCommand",
+        "payEach"
+      })
   void an_element_is_reset_on_whichever_way_it_is_reached(String unit) {
     List<Order> orders = new ArrayList<>(List.of(order));
 
@@ -246,6 +292,9 @@ class OriginalArgumentsTest {
     repeat("rewind", words);
     repeat("lookAt", words, new Random(1));
 
+    Iterator<Order> once = List.of(order).iterator();
+    assertThatThrownBy(() -> repeat("payEach", (Iterable<Order>) () -> once))
+        .hasMessageStartingWith("SUPV08610");
     assertThatThrownBy(() -> repeat("advance", words)).hasMessageStartingWith("SUPV08610");
     assertThatThrownBy(() -> repeat("wrap", new StringReader("tea")))
         .hasMessageStartingWith("SUPV08610");

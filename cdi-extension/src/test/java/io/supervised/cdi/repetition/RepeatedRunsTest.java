@@ -27,6 +27,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +145,9 @@ class RepeatedRunsTest {
 
     @Keep
     int cents;
+
+    @Keep
+    List<String> notes = new ArrayList<>();
 
     private Scheduled bonus;
 
@@ -360,7 +364,8 @@ class RepeatedRunsTest {
     }
 
     @UnitOfWork
-    public void transfer(Account payer, Account payee) {
+    public void transfer(Account payer, List<String> notes, Account payee) {
+      notes.add("paid");
       payer.add(-10);
       payer.remind(UUID.randomUUID().toString());
       payee.add(10);
@@ -752,7 +757,8 @@ class RepeatedRunsTest {
   void an_entity_that_passes_itself_to_a_unit_is_rolled_back_with_each_attempt() {
     body = account -> {
       account.add(100);
-      withConflict(() -> bank.transfer(account, other));
+      withConflict(() -> bank.transfer(account, account.notes, other));
+      assertThat(account.notes).containsExactly("paid");
       withConflict(() -> bank.run(() -> {
         account.cents--;
         other.add(1);

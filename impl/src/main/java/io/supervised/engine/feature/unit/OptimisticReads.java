@@ -92,7 +92,7 @@ final class OptimisticReads {
       boolean held = unit.entities().contains(entity);
       // A lock keeps the value from changing, but its activation has a new version.
       boolean holds = observe(unit, entity, answer.kind() == Kind.SAW_STATE, any -> true)
-          .filter(now -> held || isChangedBy(unit, now)
+          .filter(now -> (held || isChangedBy(unit, now))
               ? answer.key().startsWith(now.value() + " ")
               : now.changer().isEmpty() && answer.key().equals(stampOf(now)))
           .isPresent();
