@@ -96,8 +96,13 @@ final class EffectFinder {
     Stream<Class<?>> providers = graph
         .ownBeans()
         .filter(bean -> functions.stream().anyMatch(function -> provides(bean, function)));
-    List<Class<?>> types = Stream.concat(
-            providers, reached.stream().map(site -> site.in().getDeclaringClass()))
+    Stream<Class<?>> withStaticFields = reached.stream()
+        .flatMap(site -> ValueFlow.operand(site, 0))
+        .filter(value -> value.is(Kind.OTHER))
+        .map(Value::owner);
+    Stream<Class<?>> withCode = reached.stream().map(site -> site.in().getDeclaringClass());
+    List<Class<?>> types = Stream.of(providers, withStaticFields, withCode)
+        .<Class<?>>flatMap(each -> each)
         .distinct()
         .toList();
     List<Site> setUp = types.stream().flatMap(graph::setUpOf).toList();

@@ -15,11 +15,11 @@ public class Cashier {
   @Inject
   Entities<Savings> accounts;
 
-  /** Credits first, so that an overdraft has the other account to undo. */
+  /** Credits first, so that an overdraft has the other account to undo. Its lookup is checked at its end. */
   @UnitOfWork
   public void transfer(String from, String to, int cents) {
     accounts.get(to).add(cents);
-    accounts.get(from).add(-cents);
+    accounts.ifExists(from).orElseGet(() -> accounts.get(from)).add(-cents);
   }
 
   /** Throws after a deposit, which changes nothing if it is zero. */
