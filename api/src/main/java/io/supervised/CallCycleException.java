@@ -4,6 +4,8 @@ package io.supervised;
  * The call did not run, because it would deadlock: the target child is waiting, directly or through
  * other children, for the caller. The message lists the children in the cycle. Make one of the
  * calls a {@link Child#cast}, or do not wait for its result.
+ *
+ * <p>It can concern a {@linkplain NotExecutedException nested call}. What the calling method has changed before may then remain.
  */
 public class CallCycleException extends NotExecutedException {
 

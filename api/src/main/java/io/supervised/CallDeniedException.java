@@ -3,6 +3,8 @@ package io.supervised;
 /**
  * The call did not run, because {@code @RolesAllowed} or {@code @DenyAll} excludes the caller. The child keeps running. Thrown only if
  * {@code supervised.context.enforce-roles} is {@code true}.
+ *
+ * <p>It can concern a {@linkplain NotExecutedException nested call}. What the calling method has changed before may then remain.
  */
 public class CallDeniedException extends NotExecutedException {
 

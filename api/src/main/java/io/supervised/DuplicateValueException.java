@@ -5,6 +5,8 @@ package io.supervised;
  * {@link UnitOfWork}, is rolled back and has not used up its {@link IdempotencyKey}.
  *
  * <p>The exception reveals neither the value nor the other entity, so its message can be shown to a client.
+ *
+ * <p>It can concern a {@linkplain NotExecutedException nested call}. What the calling method has changed before may then remain.
  */
 public class DuplicateValueException extends SupervisedException {
 

@@ -5,6 +5,11 @@ package io.supervised;
  *
  * <p>Usually the method did not run. In a {@link UnitOfWork}, or if it assigns a {@linkplain Indexed#unique unique
  * value}, it can have run and been rolled back. Its external effects then remain.
+ *
+ * <p>If a refusal ends a method that may have kept a change or changed another child, its caller gets an {@link OutcomeUnknownException}
+ * with the refusal as its cause. Only {@link NoSuchChildException}, {@link WrongTypeException}, {@link CallDeniedException}, {@link
+ * CallCycleException}, {@link IdempotencyConflictException} and the application's own subclasses keep their class. They then concern the
+ * nested call alone, and have a {@linkplain #getSuppressed() suppressed} {@code OutcomeUnknownException}.
  */
 public class NotExecutedException extends SupervisedException {
 

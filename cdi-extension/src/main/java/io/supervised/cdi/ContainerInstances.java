@@ -5,6 +5,7 @@ import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
+import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
@@ -13,6 +14,7 @@ import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ChildBoundSupervisor;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.codec.reflect.ClassLayout;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
@@ -102,6 +104,13 @@ final class ContainerInstances<T> implements InstanceFactory {
       @Override
       public boolean is(Object candidate) {
         return candidate == made || candidate == real;
+      }
+
+      @Override
+      public boolean mayChangeByCalling(Class<?> called, Method method) {
+        ApplicationCode code =
+            container.createInstance().select(ApplicationCode.class).get();
+        return code.mayChange(new OutsideEffects.Callee(called, method));
       }
 
       @Override

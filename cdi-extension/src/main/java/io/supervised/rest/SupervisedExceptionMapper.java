@@ -28,6 +28,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * exception's class and message id, but never the message. The exception is logged: as an error for 500, as a warning for 504, as a warning
  * once in 10 s for each reason of a 503, and otherwise at debug level. Responses with 429 and 503 have {@code Retry-After: 1}.
  *
+ * <p>The status describes the failed call, because the mapper cannot know what the resource did before it. A client may repeat a request
+ * after 429 or 503 only if the resource makes all its changes in one call or unit of work, or if each earlier change is idempotent or has an
+ * idempotency key from the request. Any other resource must catch the exception and answer itself.
+ *
  * <p>For a {@link DuplicateValueException}, the member {@code field} names the unique field.
  *
  * @see InvalidCursorMapper

@@ -9,6 +9,7 @@ import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.Entities;
 import io.supervised.Explanation;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.PassivatedPage;
 import io.supervised.PlannedMove;
 import io.supervised.Responsibility;
@@ -41,6 +42,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,7 +91,10 @@ public class ScopedSupervisor implements Supervisor {
     ChildSpec<T> full = full(spec);
     String description = ChildOperations.describeStart(full);
     ChildOperations operations = operations(description);
-    if (operations.await(description, operations.start(full)) instanceof Rejected rejected) {
+    if (recorded(
+            () -> operations.await(description, operations.start(full)),
+            ScopedSupervisor::mayHaveStarted)
+        instanceof Rejected rejected) {
       throw rejected.why();
     }
     return child(spec.type(), spec.name());
@@ -102,19 +107,25 @@ public class ScopedSupervisor implements Supervisor {
     try {
       ChildSpec<T> full = full(spec);
       ChildOperations operations = operations(ChildOperations.describeStart(full));
-      var unused = operations
-          .start(full)
-          .whenCompleteAsync(
-              (result, failure) -> {
-                if (result == null) {
-                  child.completeExceptionally(ChildOperations.reason(failure));
-                } else if (result instanceof Rejected rejected) {
-                  child.completeExceptionally(rejected.why());
-                } else {
-                  child.complete(child(spec.type(), spec.name()));
-                }
-              },
-              operations.context().callbacks());
+      var start = operations.start(full);
+      OutsideEffects.Attempt attempt = OutsideEffects.beginOperation();
+      var unused = start.whenCompleteAsync(
+          (result, failure) -> attempt.continueWith(() -> {
+            if (result == null) {
+              Throwable reason = ChildOperations.reason(failure);
+              attempt.ended(reason);
+              child.completeExceptionally(reason);
+            } else if (result instanceof Rejected rejected) {
+              attempt.ended(rejected.why());
+              child.completeExceptionally(rejected.why());
+            } else {
+              if (result instanceof AlreadyStarted) {
+                attempt.hadNoEffect();
+              }
+              child.complete(child(spec.type(), spec.name()));
+            }
+          }),
+          operations.context().callbacks());
     } catch (RuntimeException notStarted) {
       child.completeExceptionally(notStarted);
     }
@@ -141,8 +152,9 @@ public class ScopedSupervisor implements Supervisor {
         results[index] = new Rejected(given.get(index).name(), invalid);
       }
     }
-    List<StartResult> started =
-        operations("The start of " + results.length + " children").startAll(valid);
+    List<StartResult> started = recorded(
+        () -> operations("The start of " + results.length + " children").startAll(valid),
+        all -> all.stream().anyMatch(ScopedSupervisor::mayHaveStarted));
     for (int i = 0; i < started.size(); i++) {
       results[indexes.get(i)] = result(given.get(indexes.get(i)), started.get(i));
     }
@@ -162,7 +174,32 @@ public class ScopedSupervisor implements Supervisor {
   public boolean terminateChild(String name) {
     BlockingGuard.check("terminateChild");
     String full = scope.full(name);
-    return operationsInUnit("The termination of child '" + full + "'").terminate(full);
+    ChildOperations operations = operationsInUnit("The termination of child '" + full + "'");
+    // A rollback undoes the child's own termination, and that of a unit of work.
+    return OutsideEffects.isCallOf(full) || UnitScope.current() != null
+        ? operations.terminate(full)
+        : recorded(() -> operations.terminate(full), existed -> existed);
+  }
+
+  /** Runs an operation, and records its effect for the call on this thread. */
+  private static <V> V recorded(Supplier<V> operation, Predicate<V> hadEffect) {
+    OutsideEffects.Attempt attempt = OutsideEffects.beginOperation();
+    try {
+      V result = operation.get();
+      if (!hadEffect.test(result)) {
+        attempt.hadNoEffect();
+      }
+      return result;
+    } catch (RuntimeException failed) {
+      attempt.ended(failed);
+      throw failed;
+    }
+  }
+
+  private static boolean mayHaveStarted(StartResult result) {
+    return result instanceof Started
+        || (result instanceof Rejected rejected
+            && rejected.why() instanceof OutcomeUnknownException);
   }
 
   @Override

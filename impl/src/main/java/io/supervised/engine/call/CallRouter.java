@@ -10,6 +10,7 @@ import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.call.monitor.CallTimer;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.commit.OutsideEffects;
+import io.supervised.engine.child.commit.OutsideEffects.Attempt;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.core.member.NodeId;
 import java.lang.reflect.Method;
@@ -121,6 +122,7 @@ public record CallRouter(
       throw CallLog.LOG.interrupted(child);
     }
     CallTimer timer = CallTimer.begin();
+    Attempt attempt = begin(request, type, method);
     Throwable failure = null;
     try {
       return sender.call(request);
@@ -132,6 +134,7 @@ public record CallRouter(
       }
       throw thrown;
     } finally {
+      attempt.ended(failure);
       recordCompletion(timer, child, method, failure);
       if (failure == null || failure instanceof OutcomeUnknownException) {
         recordEffect(request, type, method);
@@ -139,12 +142,23 @@ public record CallRouter(
     }
   }
 
+  private Attempt begin(OutgoingCall request, Class<?> type, Method method) {
+    return LocalCallContext.isInternal(request.child())
+            || (OutsideEffects.areRecorded() && defersCommit())
+        ? Attempt.IGNORED
+        : OutsideEffects.beginCall(type, method);
+  }
+
+  private boolean defersCommit() {
+    return sender.filters().stream().anyMatch(OutgoingFilter::defersCommit);
+  }
+
   private void recordEffect(OutgoingCall request, Class<?> type, Method method) {
-    OutsideEffects effects = OutsideEffects.current();
+    OutsideEffects effects = OutsideEffects.afterSavepoint();
     if (effects != null
         && !LocalCallContext.isInternal(request.child())
         && !sender.hasKey(request)
-        && sender.filters().stream().noneMatch(OutgoingFilter::defersCommit)) {
+        && !defersCommit()) {
       effects.recordCall(new OutsideEffects.Callee(type, method));
     }
   }
@@ -177,18 +191,20 @@ public record CallRouter(
       OutgoingCall request, Class<?> type, Method method, UnaryOperator<@Nullable Object> mapping) {
     String child = request.child();
     CallTimer timer = CallTimer.begin();
+    Attempt attempt = begin(request, type, method);
     PendingCall call;
     try {
       call = sender.start(request, false);
       recordEffect(request, type, method);
     } catch (RuntimeException refused) {
+      attempt.ended(refused);
       recordCompletion(timer, child, method, refused);
       throw refused;
     }
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unused = call.outcome()
-        .whenComplete((outcome, never) -> callbacks.execute(
-            () -> CallSender.complete(result, () -> mapping.apply(outcome.get()))));
+        .whenComplete((outcome, never) -> callbacks.execute(() -> attempt.continueWith(
+            () -> CallSender.complete(result, () -> mapping.apply(resultOf(outcome, attempt))))));
     var unusedAtEnd = result.whenComplete((value, failed) -> {
       recordCompletion(timer, child, method, failed);
       if (result.isCancelled()) {
@@ -198,11 +214,21 @@ public record CallRouter(
     return result;
   }
 
+  private static @Nullable Object resultOf(Outcome outcome, Attempt attempt) throws Throwable {
+    try {
+      return outcome.get();
+    } catch (Throwable failed) {
+      attempt.ended(failed);
+      throw failed;
+    }
+  }
+
   /** Makes a one-way call; a failure is logged. */
   void cast(OutgoingCall request, Class<?> type, Method method) {
     String child = request.child();
     boolean unlimited = request.within() == null && request.plan().deadline() == null;
     PendingCall call = sender.start(request, unlimited);
+    var unusedAttempt = begin(request, type, method);
     recordEffect(request, type, method);
     var unused = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }

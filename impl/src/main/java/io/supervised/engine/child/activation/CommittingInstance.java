@@ -9,6 +9,7 @@ import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.CommitParticipant;
 import io.supervised.engine.child.commit.Creation;
 import io.supervised.engine.child.commit.HeldEvents;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.commit.TaskMark;
@@ -160,6 +161,17 @@ final class CommittingInstance implements DeliveryContext {
   @Override
   public boolean hasConcurrentWriters() {
     return hasBackgroundWork() || modes.hasConcurrentWriters();
+  }
+
+  @Override
+  public boolean mayChange(OutsideEffects.Callee callee) {
+    try {
+      return !CallMode.of(callee.type(), callee.method()).readOnly()
+          && current.mayChangeByCalling(callee.type(), callee.method());
+    } catch (RuntimeException | LinkageError unknown) { // the instance or its container has ended
+      ChildLog.LOG.debugf(unknown, "a call of %s counts as a change", callee.method());
+      return true;
+    }
   }
 
   @Override

@@ -33,6 +33,11 @@ public interface ForwardingInstance extends Instance {
   }
 
   @Override
+  default boolean mayChangeByCalling(Class<?> type, Method method) {
+    return instance().mayChangeByCalling(type, method);
+  }
+
+  @Override
   default void destroy() {
     instance().destroy();
   }

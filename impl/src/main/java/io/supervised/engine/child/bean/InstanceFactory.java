@@ -28,6 +28,11 @@ public interface InstanceFactory {
       return true;
     }
 
+    /** False if the code of this method of another child is known to change nothing. */
+    default boolean mayChangeByCalling(Class<?> type, Method method) {
+      return true;
+    }
+
     /** Destroys the instance and the objects that were created for it; called once. */
     void destroy();
   }

@@ -6,6 +6,7 @@ import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.ObservedInstance;
+import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -26,6 +27,8 @@ public final class CallCommit {
   /** Results that are immutable, and whose serialization runs no code of the application. */
   private static final Set<Class<?>> PLAIN =
       Set.of(Boolean.class, Integer.class, Long.class, Double.class, String.class, UUID.class);
+
+  private static final ThreadLocal<@Nullable CallCommit> RUNNING = new ThreadLocal<>();
 
   private final CommitContext child;
   private final CallMode mode;
@@ -58,6 +61,15 @@ public final class CallCommit {
 
   private boolean committed;
 
+  /** Null until the method needs the record. */
+  private @Nullable OutsideEffects effects;
+
+  /** The checkpoint before the call; null if the next one cannot show what it has changed. */
+  private @Nullable Snapshot before;
+
+  private boolean undone;
+  private boolean keptEvents;
+
   /** The code of a call. */
   @FunctionalInterface
   public interface Body {
@@ -89,6 +101,11 @@ public final class CallCommit {
     this.transactions = mode.readOnly() ? null : new CallTransactions(child, this, mode.atomic());
   }
 
+  /** The call whose method runs on this thread. */
+  static @Nullable CallCommit running() {
+    return RUNNING.get();
+  }
+
   /**
    * Returns or throws what the body does; a stage is replaced by one that completes after the commit. A result may
    * come as a {@link HeldReply}.
@@ -97,7 +114,8 @@ public final class CallCommit {
    */
   public @Nullable Object run(Body body) throws IllegalAccessException, InvocationTargetException {
     // A local caller can be another child on the same thread.
-    CallTransactions outer = CallTransactions.bind(null);
+    CallCommit outer = RUNNING.get();
+    RUNNING.set(null);
     HeldEvents.Batch outerEvents = HeldEvents.bind(null);
     boolean pending = false;
     try {
@@ -107,10 +125,15 @@ public final class CallCommit {
         result = tracked(body);
       } catch (InvocationTargetException thrown) {
         fail(thrown.getTargetException());
-        throw thrown;
+        throw Refusals.deniesEffect(thrown.getTargetException())
+            ? new InvocationTargetException(forCaller(thrown.getTargetException()))
+            : thrown;
       } catch (RuntimeException | Error thrown) {
         repeats = thrown instanceof ObservedInstance.Repetition;
         fail(thrown);
+        if (forCaller(thrown) instanceof RuntimeException reported) {
+          throw reported;
+        }
         throw thrown;
       }
       if (result instanceof CompletionStage<?> stage) {
@@ -122,7 +145,7 @@ public final class CallCommit {
       apply(result, null);
       return reply(result);
     } finally {
-      CallTransactions.bind(outer);
+      RUNNING.set(outer);
       HeldEvents.bind(outerEvents);
       if (!pending) {
         end();
@@ -132,12 +155,12 @@ public final class CallCommit {
 
   private @Nullable Object tracked(Body body)
       throws IllegalAccessException, InvocationTargetException {
-    CallTransactions.bind(transactions);
+    RUNNING.set(this);
     HeldEvents.bind(events);
     try {
       return invokeFrom(0, body);
     } finally {
-      CallTransactions.bind(null);
+      RUNNING.set(null);
       HeldEvents.bind(null);
     }
   }
@@ -187,7 +210,7 @@ public final class CallCommit {
       }
       if (!mode.atomic() && events.isEmpty()) {
         end();
-        return stage;
+        return effects == null ? stage : stageForCaller(stage);
       }
     } else {
       var unused = transactions.rollbackTarget(null, true); // applied when the stage completes
@@ -250,8 +273,9 @@ public final class CallCommit {
       result.completeExceptionally(unsaved);
       return;
     }
+    Throwable reported = failure == null ? null : forCaller(failure);
     end();
-    Futures.complete(result, value, failure);
+    Futures.complete(result, value, reported);
   }
 
   private @Nullable Throwable objectionToStage() {
@@ -265,6 +289,7 @@ public final class CallCommit {
 
   private void finish(@Nullable Object result, @Nullable Throwable thrown) {
     apply(result, thrown);
+    keptEvents = !events.isEmpty();
     boolean durable = awaitWrite();
     events.commit();
     if (durable) {
@@ -329,7 +354,64 @@ public final class CallCommit {
     return reply;
   }
 
+  // ---- whether a refusal is the outcome of the call
+
+  String childName() {
+    return child.childName();
+  }
+
+  boolean isInUnit() {
+    return mode.unit();
+  }
+
+  OutsideEffects effects() {
+    if (effects == null) {
+      effects = new OutsideEffects();
+    }
+    return effects;
+  }
+
+  private <T> CompletionStage<T> stageForCaller(CompletionStage<T> stage) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    var unused = stage.whenComplete((value, thrown) ->
+        Futures.complete(result, value, thrown == null ? null : forCaller(thrown)));
+    return result;
+  }
+
+  /** What the caller gets for the failure of a call that has been committed or rolled back. */
+  private Throwable forCaller(Throwable thrown) {
+    if (mode.unit() || !Refusals.deniesEffect(thrown)) {
+      return thrown;
+    } else if (receipt != null && receipt.isDelivery() && !DeliveryRules.isTransient(thrown)) {
+      return thrown; // the sender counts it like any other exception of the handler
+    }
+    boolean hadEffect = mayHaveKeptChange()
+        || (!mode.readOnly() && OutsideEffects.isUnobserved(Futures.unwrap(thrown)))
+        || (effects != null && effects.exist(child::mayChange));
+    return hadEffect ? Refusals.afterEffect(child.childName(), thrown) : thrown;
+  }
+
+  private boolean mayHaveKeptChange() {
+    StateKeeper keeper = child.keeper();
+    if (keptEvents || (transactions != null && transactions.hasCommitted())) {
+      return true;
+    } else if (keeper == null || undone || mode.readOnly()) {
+      return false;
+    } else if (child.isStateless()) {
+      return keeper.ledger().changes() != ledgerChanges;
+    }
+    // An equal state proves nothing if another call may have reversed the change.
+    return !keeper.checkpoint().hasSameContent(before)
+        || keeper.failure().isPresent()
+        || !events.wasAlone();
+  }
+
   // ---- the changes of the call to the state and the ledger
+
+  @Nullable
+  CallTransactions transactions() {
+    return transactions;
+  }
 
   HeldEvents.Batch events() {
     return events;
@@ -424,6 +506,12 @@ public final class CallCommit {
       if (savepoint == null) {
         throw ChildLog.LOG.noSavepoint(child.childName(), whyUnsaved(keeper));
       }
+      before = savepoint;
+    } else if (keeper != null
+        && !mode.readOnly()
+        && keeper.rules().hasCheckpoints()
+        && keeper.isCurrent()) {
+      before = keeper.checkpoint();
     }
   }
 
@@ -506,6 +594,7 @@ public final class CallCommit {
     if (isExemptFromRollback()) {
       return;
     }
+    undone = true;
     if (receipt != null && child.hasConcurrentWriters() && !state.hasState(state.checkpoint())) {
       // A rollback would discard their changes without their callers noticing.
       state.freeze();

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #current} and reports each transaction. Used by one thread at a time.
  */
 public final class CallTransactions {
-  private static final ThreadLocal<@Nullable CallTransactions> CURRENT = new ThreadLocal<>();
 
   private final CommitContext child;
   private final CallCommit call;
@@ -23,6 +22,7 @@ public final class CallTransactions {
   private @Nullable Snapshot savepoint;
   private @Nullable Snapshot lastCommitted;
   private boolean reentered;
+  private boolean anyCommitted;
 
   /** Null before the first savepoint. */
   @Nullable
@@ -42,15 +42,9 @@ public final class CallTransactions {
 
   /** The transactions of the call that runs on this thread; null if there is none, or it is read-only. */
   public static @Nullable CallTransactions current() {
-    CallTransactions current = CURRENT.get();
+    CallCommit running = CallCommit.running();
+    CallTransactions current = running == null ? null : running.transactions();
     return current == null || current.reentered ? null : current;
-  }
-
-  /** Binds a call to this thread, and returns the one that was bound. */
-  static @Nullable CallTransactions bind(@Nullable CallTransactions call) {
-    CallTransactions previous = CURRENT.get();
-    CURRENT.set(call);
-    return previous;
   }
 
   private StateKeeper keeper() {
@@ -125,9 +119,7 @@ public final class CallTransactions {
 
   /** Takes a snapshot only if the call may have changed the state, as for {@link #begin}. */
   public Savepoint savepoint(boolean midCall) {
-    if (effects == null) {
-      effects = new OutsideEffects();
-    }
+    effects = call.effects();
     return new Savepoint(
         child,
         call,
@@ -247,6 +239,7 @@ public final class CallTransactions {
     if (outcome == Transaction.Outcome.COMMITTED) {
       call.events().keep();
       call.committed();
+      anyCommitted = true;
     } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
       call.events().rollBackTransaction();
     }
@@ -275,6 +268,10 @@ public final class CallTransactions {
     if (call.isDurable()) {
       var unused = keeper().replication().write();
     }
+  }
+
+  boolean hasCommitted() {
+    return anyCommitted;
   }
 
   /** Whether the outcome of a transaction has yet to be applied. */

@@ -31,6 +31,10 @@ public final class HeldEvents {
   private long bytes;
   private long fired;
   private int openBatches;
+
+  /** How often a batch has begun while another one was open. */
+  private int overlaps;
+
   private int awaitedWrites;
   private boolean flushScheduled;
   private boolean ended;
@@ -153,8 +157,10 @@ public final class HeldEvents {
 
   /** Begins the events of a call, which is {@code exclusive} if it has the turn. */
   synchronized Batch open(boolean exclusive) {
-    openBatches++;
     Batch batch = new Batch(exclusive);
+    if (openBatches++ > 0) {
+      overlaps++;
+    }
     batch.keep();
     return batch;
   }
@@ -180,6 +186,7 @@ public final class HeldEvents {
   final class Batch {
 
     private final boolean exclusive;
+    private final int earlierOverlaps = overlaps;
     private List<Held> events = new ArrayList<>();
     /** The number of events that no rollback of this call undoes. */
     private int kept;
@@ -235,6 +242,13 @@ public final class HeldEvents {
 
     void rollBackTo(int size) {
       discardFrom(Math.max(size, kept));
+    }
+
+    /** Whether no other call has run beside this one. */
+    boolean wasAlone() {
+      synchronized (owner()) {
+        return overlaps == earlierOverlaps;
+      }
     }
 
     boolean isClosed() {

@@ -1,18 +1,38 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.engine.child.bean.ObservedInstance;
 import java.lang.reflect.Method;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call has done to other children without an idempotency key. No rollback undoes that, and a repetition does it
- * again. Only a call with a {@link Savepoint} records it. Used in the child's turn.
+ * What a call has done that no rollback undoes, mainly to other children. Any such effect keeps a {@linkplain Refusals
+ * refusal} from being the outcome of the call. A {@link Savepoint} asks only for those that a repetition would have
+ * again, because they lack an idempotency key.
+ *
+ * <p>A call has this record only once it needs it. Thread-safe, but the part for savepoints is used in the child's turn.
  */
 public final class OutsideEffects {
 
-  /** The number of the last call of each method. */
+  /** The record of the call whose stages run on this thread, after the reply to its asynchronous call. */
+  private static final ThreadLocal<@Nullable OutsideEffects> CONTINUED = new ThreadLocal<>();
+
+  /** The refusals of calls on threads without a record. Nothing tells what those threads had done before. */
+  private static final Set<Throwable> UNOBSERVED =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /** How many calls of each method have not been refused. */
+  private final Map<Callee, Integer> unrefused = new HashMap<>();
+
+  private int operations;
+
+  /** The number of the last call without a key of each method. */
   private final Map<Callee, Long> calls = new HashMap<>();
 
   private long lastChange;
@@ -21,20 +41,128 @@ public final class OutsideEffects {
   /** A method, and the type through which it was called. */
   public record Callee(Class<?> type, Method method) {}
 
-  /** Those of the call on this thread; null unless it records them. */
-  public static @Nullable OutsideEffects current() {
+  /** Those of the call on this thread; null if there is none, or it is part of a unit of work, which undoes them. */
+  private static @Nullable OutsideEffects current() {
+    CallCommit call = CallCommit.running();
+    if (call == null) {
+      return CONTINUED.get();
+    }
+    return call.isInUnit() ? null : call.effects();
+  }
+
+  /** Whether this thread runs a call of the given child. */
+  public static boolean isCallOf(String child) {
+    CallCommit call = CallCommit.running();
+    return call != null && call.childName().equals(child);
+  }
+
+  public static boolean areRecorded() {
+    return current() != null;
+  }
+
+  /** Records a call, which counts as an effect until it has ended without one. */
+  public static Attempt beginCall(Class<?> type, Method method) {
+    OutsideEffects effects = current();
+    return effects == null ? unrecorded() : effects.begin(new Callee(type, method));
+  }
+
+  /** The same for any other operation. */
+  public static Attempt beginOperation() {
+    OutsideEffects effects = current();
+    return effects == null ? unrecorded() : effects.begin(null);
+  }
+
+  /** Records an operation that has had an effect. */
+  public static void recordOperation() {
+    var unused = beginOperation();
+  }
+
+  private static Attempt unrecorded() {
+    return CallCommit.running() == null ? Attempt.OUTSIDE_CALLS : Attempt.IGNORED;
+  }
+
+  private Attempt begin(@Nullable Callee callee) {
+    add(callee, 1);
+    return new Attempt(this, callee, true);
+  }
+
+  private synchronized void add(@Nullable Callee callee, int number) {
+    if (callee == null) {
+      operations += number;
+    } else if (unrefused.merge(callee, number, Integer::sum) == 0) {
+      unrefused.remove(callee);
+    }
+  }
+
+  /** A call or operation that has begun. Any thread may report its end, once. */
+  public record Attempt(
+      @Nullable OutsideEffects effects, @Nullable Callee callee, boolean observed) {
+
+    /** An attempt that has no effect of its own, such as a call in a unit of work. */
+    public static final Attempt IGNORED = new Attempt(null, null, true);
+
+    private static final Attempt OUTSIDE_CALLS = new Attempt(null, null, false);
+
+    /** Reports the end, with null for a success. Must precede the code that gets the outcome. */
+    public void ended(@Nullable Throwable failure) {
+      if (failure != null && Refusals.deniesEffect(failure)) {
+        hadNoEffect();
+        if (!observed && !(failure instanceof ObservedInstance.Repetition)) {
+          UNOBSERVED.add(failure);
+        }
+      }
+    }
+
+    public void hadNoEffect() {
+      if (effects != null) {
+        effects.add(callee, -1);
+      }
+    }
+
+    /** Completes the stage of an asynchronous attempt, and records what its dependent stages do on this thread. */
+    public void continueWith(Runnable completion) {
+      OutsideEffects outer = CONTINUED.get();
+      CONTINUED.set(effects);
+      try {
+        completion.run();
+      } finally {
+        CONTINUED.set(outer);
+      }
+    }
+  }
+
+  /** Whether a refusal comes from a thread whose effects were not recorded. */
+  static boolean isUnobserved(Throwable refusal) {
+    return UNOBSERVED.contains(refusal);
+  }
+
+  boolean exist(Predicate<Callee> mayChange) {
+    List<Callee> called;
+    synchronized (this) {
+      if (operations > 0) {
+        return true;
+      }
+      called = List.copyOf(unrefused.keySet());
+    }
+    return called.stream().anyMatch(mayChange);
+  }
+
+  // ---- for savepoints
+
+  /** Those of the call on this thread; null unless it has a savepoint. */
+  public static @Nullable OutsideEffects afterSavepoint() {
     CallTransactions call = CallTransactions.current();
     return call == null ? null : call.effects;
   }
 
-  /** Records a call that has run, or may still run. */
+  /** Records a call without a key that has run, or may still run. */
   public void recordCall(Callee callee) {
     calls.put(callee, ++count);
   }
 
-  /** Records a change that is no call, if the call on this thread records any. */
+  /** Records a change without a key that is no call, if the call on this thread has a savepoint. */
   public static void recordChange() {
-    OutsideEffects effects = current();
+    OutsideEffects effects = afterSavepoint();
     if (effects != null) {
       effects.lastChange = ++effects.count;
     }

@@ -27,6 +27,10 @@ public final class ReceiptRecorder {
     }
   }
 
+  boolean isDelivery() {
+    return receipt.isDelivery();
+  }
+
   void prepareTransaction() {
     beforeTransaction.run();
   }

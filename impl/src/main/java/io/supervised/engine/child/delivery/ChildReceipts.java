@@ -3,6 +3,7 @@ package io.supervised.engine.child.delivery;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.commit.CallCommit.HeldReply;
 import io.supervised.engine.child.commit.CallReceipt;
+import io.supervised.engine.child.commit.Refusals;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -58,7 +59,13 @@ public final class ChildReceipts {
       if (!outcomes.repeats(earlier.get(), method, arguments)) {
         throw LedgerLog.LOG.conflict(name());
       }
-      return outcomes.replay(name(), child.node().name(), method, earlier.get());
+      try {
+        return outcomes.replay(name(), child.node().name(), method, earlier.get());
+      } catch (InvocationTargetException stored) {
+        // A refusal has a receipt only if its call has kept a change.
+        throw new InvocationTargetException(
+            Refusals.afterEffect(name(), stored.getTargetException()));
+      }
     }
     long fingerprint = outcomes.fingerprint(method, arguments);
     return commit.with(new CallReceipt() {

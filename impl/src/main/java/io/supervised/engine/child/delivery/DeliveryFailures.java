@@ -6,6 +6,7 @@ import io.supervised.OverloadedException;
 import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.commit.Refusals;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Attempts.Status;
 import io.supervised.engine.child.ledger.DeliveryRules;
@@ -13,6 +14,7 @@ import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
+import io.supervised.engine.child.log.ChildLog;
 import java.util.Map;
 import java.util.Optional;
 
@@ -67,7 +69,7 @@ public final class DeliveryFailures {
       } else if (DeliveryRules.isRejection(cause) && begun >= unsettledUntil) {
         before = before.with(Status.NOT_APPLIED);
       } else if (DeliveryRules.isRejection(cause) && hasHandler(message)) {
-        Attempts next = rules().afterFailure(before, Thrown.text(cause), false, now());
+        Attempts next = rules().afterFailure(before, text(cause), false, now());
         return Optional.of(next.at(Math.max(next.next(), unsettledUntil)));
       }
     }
@@ -81,10 +83,10 @@ public final class DeliveryFailures {
 
   /** The progress of any delivery after a failure. */
   Attempts of(PendingMessage message, Throwable cause) {
-    int outage = DeliveryRules.isTransient(cause) ? countOutage(message) : 0;
+    int outage = DeliveryRules.isTransient(Refusals.reasonOf(cause)) ? countOutage(message) : 0;
     Attempts next = outage > 0
-        ? rules().afterOutage(message.attempts(), Thrown.text(cause), outage, now())
-        : rules().afterFailure(message.attempts(), Thrown.text(cause), true, now());
+        ? rules().afterOutage(message.attempts(), text(cause), outage, now())
+        : rules().afterFailure(message.attempts(), text(cause), true, now());
     String name = child.plan().name();
     if (next.isParked() && next.status() == Status.NOT_APPLIED && hasHandler(message)) {
       LedgerLog.LOG.undeliverable(
@@ -105,6 +107,13 @@ public final class DeliveryFailures {
               LedgerLog.LOG.deliveryFailed(message.label(), message.type(), name, printable));
     }
     return next;
+  }
+
+  /** The innermost cause alone would tell an operator that an attempt did not run, although it ran in part. */
+  private static String text(Throwable cause) {
+    return Refusals.reasonOf(cause).equals(cause)
+        ? Thrown.text(cause)
+        : ChildLog.LOG.attemptInPart(Thrown.text(cause));
   }
 
   private synchronized int countOutage(PendingMessage message) {
@@ -130,7 +139,7 @@ public final class DeliveryFailures {
   /** The progress of a message that is passed to its {@code @Undeliverable} method. */
   synchronized Attempts undeliverable(PendingMessage message, Throwable cause) {
     causes.put(message.label(), cause);
-    return new Attempts(0, now(), Thrown.text(cause), Status.UNDELIVERABLE);
+    return new Attempts(0, now(), text(cause), Status.UNDELIVERABLE);
   }
 
   synchronized Throwable causeOf(PendingMessage undeliverable) {

@@ -333,6 +333,19 @@ public interface ChildLog extends BasicLogger {
   void commitMisreported(String child, @Cause @Nullable Throwable thrown);
 
   @Message(
+      id = 1620,
+      value =
+          "The call to child '%s' ran in part: its method ended with %s after it may have changed its own state or"
+              + " another child. Repeat it only if each of its changes is idempotent or has a key of its own, or make it a unit of work")
+  OutcomeUnknownException executedInPart(String child, String refusal);
+
+  @Message(
+      id = 1621,
+      value =
+          "The attempt may have had an effect before it ended with %s. Check that the calls of its handler are safe to repeat")
+  String attemptInPart(String refusal);
+
+  @Message(
       id = 1051,
       value =
           "The call to child '%s' ran, but the store has not confirmed its state (supervised.store.on-failure=refuse)."

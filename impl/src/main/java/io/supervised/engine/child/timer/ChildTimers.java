@@ -6,6 +6,7 @@ import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.commit.TaskMark;
 import io.supervised.engine.child.log.ChildLog;
@@ -86,6 +87,7 @@ public final class ChildTimers {
     if (task == null) {
       throw ChildLog.LOG.noTask();
     }
+    OutsideEffects.recordOperation(); // a task outlasts a call that fails
     Work work = runner().monitored(operation, instance -> instance.run(task));
     return new TimerEntry(work, repeats ? delay : null, Source.INSTANCE).scheduleAfter(delay);
   }

@@ -56,6 +56,9 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
       scope.releaseClaims();
       throw failed;
     }
+    if (!scope.footprint().subjects(Footprint.Kind.CHANGED).isEmpty()) {
+      OutsideEffects.recordOperation();
+    }
     if (scope.footprint().hasChangesWithoutKey()) {
       OutsideEffects.recordChange();
     }

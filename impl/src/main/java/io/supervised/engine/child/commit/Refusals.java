@@ -1,0 +1,71 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.ActivationFailedException;
+import io.supervised.ChildConflictException;
+import io.supervised.DuplicateValueException;
+import io.supervised.GivenUpException;
+import io.supervised.NotExecutedException;
+import io.supervised.OutboxFullException;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.OverloadedException;
+import io.supervised.QuorumLostException;
+import io.supervised.StateUnavailableException;
+import io.supervised.StoreUnavailableException;
+import io.supervised.engine.base.thread.Futures;
+import io.supervised.engine.child.log.ChildLog;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+
+/** Keeps an exception that says "no effect" from passing for the outcome of a method that has had one. */
+public final class Refusals {
+
+  /** Programs catch all other refusals for their meaning, including their own subclasses of these. */
+  private static final Set<Class<?>> ADVISING_RETRY = Set.of(
+      NotExecutedException.class,
+      OverloadedException.class,
+      QuorumLostException.class,
+      StoreUnavailableException.class,
+      StateUnavailableException.class,
+      ActivationFailedException.class,
+      GivenUpException.class,
+      OutboxFullException.class);
+
+  private Refusals() {}
+
+  /** Whether a failure says that its call has had no effect. */
+  static boolean deniesEffect(Throwable failure) {
+    Throwable cause = Futures.unwrap(failure);
+    return (cause instanceof NotExecutedException
+            || cause instanceof OutboxFullException
+            || cause instanceof DuplicateValueException
+            || cause instanceof ChildConflictException)
+        && Stream.of(cause.getSuppressed()).noneMatch(OutcomeUnknownException.class::isInstance);
+  }
+
+  /**
+   * What the caller gets for the exception of a method that has had an effect. A refusal that keeps its class gains a
+   * suppressed exception, so that a calling child counts the effect even if it catches the refusal.
+   */
+  public static Throwable afterEffect(String child, Throwable thrown) {
+    if (!deniesEffect(thrown)) {
+      return thrown;
+    }
+    Throwable refusal = Futures.unwrap(thrown);
+    Throwable partial = ChildLog.LOG.executedInPart(child, refusal.getClass().getSimpleName());
+    if (!ADVISING_RETRY.contains(refusal.getClass())) {
+      refusal.addSuppressed(partial);
+      return thrown;
+    }
+    partial.initCause(refusal);
+    return thrown instanceof CompletionException ? new CompletionException(partial) : partial;
+  }
+
+  /** The refusal that has caused an unknown outcome, which tells whether waiting can help; otherwise the failure. */
+  public static Throwable reasonOf(Throwable failure) {
+    Throwable cause = Futures.unwrap(failure) instanceof OutcomeUnknownException unknown
+        ? unknown.getCause()
+        : null;
+    return cause != null && ADVISING_RETRY.contains(cause.getClass()) ? cause : failure;
+  }
+}
