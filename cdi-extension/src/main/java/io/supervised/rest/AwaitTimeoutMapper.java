@@ -1,5 +1,6 @@
 package io.supervised.rest;
 
+import io.supervised.engine.base.failure.FailureReason;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.Status;
 import jakarta.ws.rs.ext.ExceptionMapper;
@@ -24,7 +25,7 @@ public class AwaitTimeoutMapper implements ExceptionMapper<TimeoutException> {
   }
 
   static Status statusOf(TimeoutException exception) {
-    return ProblemDocument.messageId(exception).filter("SUPV07805"::equals).isPresent()
+    return FailureReason.of(exception) == FailureReason.AWAIT_TIMEOUT
         ? Status.GATEWAY_TIMEOUT
         : Status.INTERNAL_SERVER_ERROR;
   }

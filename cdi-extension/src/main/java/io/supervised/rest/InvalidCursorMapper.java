@@ -1,9 +1,9 @@
 package io.supervised.rest;
 
+import io.supervised.engine.base.failure.FailureReason;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.Status;
 import jakarta.ws.rs.ext.ExceptionMapper;
-import java.util.Set;
 
 /**
  * Answers with 400 if a query or a listing refuses its cursor. That refusal is an {@link IllegalArgumentException}, which JAX-RS does not pass
@@ -12,8 +12,6 @@ import java.util.Set;
  * <p>Any other {@code IllegalArgumentException} is logged as an error, and answered with 500.
  */
 public class InvalidCursorMapper implements ExceptionMapper<IllegalArgumentException> {
-
-  private static final Set<String> INVALID_CURSOR = Set.of("SUPV00037", "SUPV07704");
 
   @Override
   public Response toResponse(IllegalArgumentException exception) {
@@ -25,7 +23,7 @@ public class InvalidCursorMapper implements ExceptionMapper<IllegalArgumentExcep
   }
 
   static Status statusOf(IllegalArgumentException exception) {
-    return ProblemDocument.messageId(exception).filter(INVALID_CURSOR::contains).isPresent()
+    return FailureReason.of(exception) == FailureReason.INVALID_CURSOR
         ? Status.BAD_REQUEST
         : Status.INTERNAL_SERVER_ERROR;
   }

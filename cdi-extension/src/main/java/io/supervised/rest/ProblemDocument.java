@@ -3,16 +3,12 @@ package io.supervised.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.DuplicateValueException;
+import io.supervised.engine.base.failure.MessageParser;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.Status;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The body of a mapper's response. It never contains a message, because that may name other users' entities, nodes and tables. */
 final class ProblemDocument {
-
-  private static final Pattern MESSAGE_ID = Pattern.compile("SUPV\\d{5}");
 
   private ProblemDocument() {}
 
@@ -35,11 +31,6 @@ final class ProblemDocument {
   /** The exception's class and message id, neither of which needs escaping. */
   static String reason(Exception exception) {
     return exception.getClass().getSimpleName()
-        + messageId(exception).map(id -> " (" + id + ")").orElse("");
-  }
-
-  static Optional<String> messageId(Exception exception) {
-    Matcher id = MESSAGE_ID.matcher(String.valueOf(exception.getMessage()));
-    return id.lookingAt() ? Optional.of(id.group()) : Optional.empty();
+        + MessageParser.idOf(exception).map(id -> " (" + id + ")").orElse("");
   }
 }

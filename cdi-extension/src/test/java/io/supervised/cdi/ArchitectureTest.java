@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
+import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
@@ -120,4 +121,7 @@ class ArchitectureTest {
       .resideInAPackage("io.supervised.cdi..")
       .should()
       .beFinal();
+
+  @ArchTest
+  static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;
 }

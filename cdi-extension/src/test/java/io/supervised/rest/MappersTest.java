@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.DuplicateValueException;
 import io.supervised.NotExecutedException;
 import io.supervised.QuorumLostException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.segment.OperationLog;
 import java.util.List;
@@ -49,9 +50,10 @@ class MappersTest {
 
   @Test
   void only_the_timeout_of_a_wait_is_a_gateway_timeout() {
-    assertThat(AwaitTimeoutMapper.statusOf(new TimeoutException("SUPV07805: No value")))
+    assertThat(AwaitTimeoutMapper.statusOf(
+            FailureReason.AWAIT_TIMEOUT.attachTo(new TimeoutException())))
         .isEqualTo(GATEWAY_TIMEOUT);
-    assertThat(AwaitTimeoutMapper.statusOf(new TimeoutException()))
+    assertThat(AwaitTimeoutMapper.statusOf(new TimeoutException("SUPV07805: a user's text")))
         .isEqualTo(INTERNAL_SERVER_ERROR);
   }
 
@@ -62,7 +64,8 @@ class MappersTest {
         .isEqualTo(BAD_REQUEST);
     assertThat(InvalidCursorMapper.statusOf(new IllegalArgumentException()))
         .isEqualTo(INTERNAL_SERVER_ERROR);
-    assertThat(InvalidCursorMapper.statusOf(new IllegalArgumentException("id SUPV07704")))
+    assertThat(
+            InvalidCursorMapper.statusOf(new IllegalArgumentException("SUPV07704: a user's text")))
         .isEqualTo(INTERNAL_SERVER_ERROR);
   }
 

@@ -19,6 +19,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
@@ -205,4 +206,7 @@ class ArchitectureTest {
       .should()
       .beFinal()
       .because("nodes in one JVM must not share state");
+
+  @ArchTest
+  static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;
 }

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** The type that the code declares for a recorded value, with the type arguments, which no cast checks. */
 record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
 
-  static final ExpectedType ANY = new ExpectedType(Object.class, List.of());
+  /** The type is not known, unlike one that is declared as {@code Object}. */
+  static final ExpectedType ANY = new ExpectedType(Unknown.class, List.of());
+
+  private static final ExpectedType OBJECT = new ExpectedType(Object.class, List.of());
+
+  private interface Unknown {}
 
   private record Part(@Nullable Object value, ExpectedType type) {}
 
@@ -34,8 +39,8 @@ record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
           Stream.of(generic.getActualTypeArguments()).map(this::resolve).toList());
     } else if (type instanceof WildcardType wildcard) {
       return resolve(wildcard.getUpperBounds()[0]);
-    } else if (type instanceof Class<?> plain && !plain.isPrimitive()) {
-      return new ExpectedType(plain, List.of());
+    } else if (type instanceof Class<?> plain) {
+      return plain.isPrimitive() ? OBJECT : new ExpectedType(plain, List.of());
     }
     int variable = List.<Type>of(raw.getTypeParameters()).indexOf(type);
     return variable < 0 || variable >= arguments.size() ? ANY : arguments.get(variable);
@@ -52,7 +57,7 @@ record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
       ExpectedType inner = parseNext(rest, user);
       return kind == '+' ? inner : ANY;
     } else if (kind != 'L' && kind != 'T') {
-      return ANY;
+      return OBJECT;
     }
     StringBuilder name = new StringBuilder();
     List<ExpectedType> arguments = new ArrayList<>();
@@ -77,25 +82,38 @@ record ExpectedType(Class<?> raw, List<ExpectedType> arguments) {
     }
   }
 
-  /** Throws a {@link ClassCastException} if the value or one of its parts has another type. */
-  void check(@Nullable Object value) {
-    if (arguments.isEmpty()) {
-      return; // the code casts it
+  /**
+   * Throws a {@link ClassCastException} if the value or one of its parts has another type.
+   *
+   * @return the parts whose expected type is not known, which may be the value itself
+   */
+  List<Object> check(Object value) {
+    if (arguments.isEmpty() && !equals(ANY)) {
+      return List.of(); // the code casts it
     }
+    List<Object> unchecked = new ArrayList<>();
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Deque<Part> open = new ArrayDeque<>(List.of(new Part(value, this))); !open.isEmpty(); ) {
       Part part = open.remove();
+      if (part.value != null && part.type.equals(ANY)) {
+        unchecked.add(part.value);
+        continue;
+      }
       Object found = part.type.raw.cast(part.value);
       if (found != null && !part.type.arguments.isEmpty() && seen.add(found)) {
         part.type.addParts(found, open);
       }
     }
+    return unchecked;
   }
 
   private void addParts(Object value, Deque<Part> open) {
     if (!raw.getName().startsWith("java.")) {
       for (Field field : Values.fieldsOf(raw)) {
         open.add(new Part(ObjectPath.valueOf(field, value), resolve(field.getGenericType())));
+      }
+      if (value.getClass() != raw) {
+        open.add(new Part(value, ANY)); // for the fields of the subclass
       }
     } else if (Map.class.isAssignableFrom(raw)) {
       ((Map<?, ?>) value).forEach((key, entry) -> {

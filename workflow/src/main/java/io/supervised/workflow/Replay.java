@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildContext;
 import io.supervised.SerializationException;
 import io.supervised.cdi.repetition.ObjectSnapshot;
+import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.History.State;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -63,6 +63,10 @@ final class Replay implements Steps {
   private final Set<String> names = new HashSet<>();
   private final Map<String, Boolean> guards = new HashMap<>();
   private final Map<Object, Object> loaded = new LinkedHashMap<>();
+
+  /** The parts of each loaded value whose expected type is not known. */
+  private final Map<Object, List<Object>> unchecked = new LinkedHashMap<>();
+
   private final Deque<Runnable> compensations = new ArrayDeque<>();
   private volatile @Nullable Thread thread = Thread.currentThread();
   private @Nullable Operation running;
@@ -126,7 +130,7 @@ final class Replay implements Steps {
         }
         compensate(WorkflowStatus.FAILED);
       } else if (thrown != null) {
-        checkCast(thrown, true);
+        checkCast(thrown);
         throw stop(Messages.unexpected(thrown, cursor.firstUnvisited(ALL) != null));
       } else {
         result = store("the run", result, false);
@@ -259,7 +263,7 @@ final class Replay implements Steps {
       step.end(State.DONE, now());
     } catch (Exception failed) {
       continueOrSuspend();
-      checkCast(failed, false); // each check would repeat what the body did before the cast
+      checkCastInStep(failed);
       attemptFailed(step, retry, failed);
     } finally {
       running = null;
@@ -490,7 +494,7 @@ final class Replay implements Steps {
     try {
       Object value = values.load(stored);
       if (value != null && stored instanceof byte[]) {
-        type.check(value);
+        unchecked.put(owner, type.check(value));
         loaded.put(owner, value);
       }
       return value;
@@ -502,19 +506,40 @@ final class Replay implements Steps {
   }
 
   /** Where the code declares no type, only a failed cast shows that a recorded value has another type argument. */
-  private void checkCast(Throwable thrown, boolean rechecked) {
+  private void checkCast(Throwable thrown) {
     if (thrown instanceof ClassCastException cast) {
-      // The message begins with the class of the object. The JVM omits it after many failures.
-      String source =
-          Objects.toString(cast.getMessage(), "").replaceAll("^class |^Cannot cast | .*", "");
       loaded.forEach((owner, value) -> {
-        if (source.isEmpty()
-            || Values.allPartsOf(value).stream()
-                .anyMatch(part -> part.getClass().getName().equals(source))) {
-          throw stop(Messages.otherType(owner, cast, rechecked));
+        if (mayContainSource(value, cast)) {
+          throw stop(Messages.otherType(owner, cast, true));
         }
       });
     }
+  }
+
+  /** A cast is the step's own failure, unless a recorded value of an unknown type can explain it. */
+  private void checkCastInStep(Exception failed) {
+    if (failed instanceof ClassCastException cast) {
+      unchecked.forEach((owner, parts) -> {
+        if (parts.stream().anyMatch(part -> mayExplain(part, cast))) {
+          // It is not checked again, which would repeat what the body did before the cast.
+          throw stop(Messages.otherType(owner, cast, false));
+        }
+      });
+    }
+  }
+
+  /** A class without type parameters declares the types of its parts, which the codec has checked. */
+  private static boolean mayExplain(Object value, ClassCastException cast) {
+    return value.getClass().getTypeParameters().length > 0 || value instanceof Object[]
+        ? mayContainSource(value, cast)
+        : MessageParser.sourceOf(cast).equals(Optional.of(value.getClass().getName()));
+  }
+
+  private static boolean mayContainSource(Object value, ClassCastException cast) {
+    return MessageParser.sourceOf(cast)
+        .map(source -> Values.allPartsOf(value).stream()
+            .anyMatch(part -> part.getClass().getName().equals(source)))
+        .orElse(true);
   }
 
   private long now() {

@@ -10,6 +10,7 @@ import io.supervised.Entities;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.spi.ChildActivation;
 import io.supervised.workflow.History.Kind;
@@ -46,9 +47,6 @@ final class RunDriver {
 
   /** After this time, a stuck run is reported again if an operator has discarded its parked reminder. */
   private static final Duration REPORT_PERIOD = Duration.ofDays(1);
-
-  /** The id of a failure of which only the text has survived a failover. */
-  private static final String RECORDED_FAILURE = "SUPV04305";
 
   /** The exceptions of the node that are an outcome of a unit. Its others are mistakes, and compensate nothing. */
   private static final Set<Class<?>> REFUSALS = Set.of(
@@ -140,15 +138,15 @@ final class RunDriver {
   }
 
   void rolledBack(Journal journal, boolean inUnit, Throwable cause) {
-    String message = String.valueOf(cause.getMessage());
+    FailureReason reason = FailureReason.of(cause);
     Operation step = journal.pending();
     if (cause instanceof StuckException fault) {
       block(journal, fault);
-    } else if (message.startsWith(RECORDED_FAILURE)) {
+    } else if (reason == FailureReason.RECORDED) {
       schedule(journal); // another attempt yields the exception itself
     } else if (inUnit
         && step != null
-        && (!message.startsWith("SUPV") || REFUSALS.contains(cause.getClass()))) {
+        && (reason == FailureReason.APPLICATION || REFUSALS.contains(cause.getClass()))) {
       step.attemptFailed(cause);
       step.end(State.FAILED, now());
       schedule(journal);

@@ -10,8 +10,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.cdi.repetition.ObjectSnapshot;
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.stub.LambdaCall;
 import io.supervised.engine.codec.reflect.ObjectPath;
+import io.supervised.engine.testing.MessageTextRule;
 
 @AnalyzeClasses(
     packages = "io.supervised.workflow",
@@ -29,5 +32,13 @@ class ArchitectureTest {
               "jakarta..",
               "org.jspecify..")
           .or(belongToAnyOf(
-              LambdaCall.class, ObjectKinds.class, ObjectPath.class, ObjectSnapshot.class)));
+              FailureReason.class,
+              MessageParser.class,
+              LambdaCall.class,
+              ObjectKinds.class,
+              ObjectPath.class,
+              ObjectSnapshot.class)));
+
+  @ArchTest
+  static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;
 }

@@ -29,7 +29,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(nodes = 1, settings = "supervised.strict=true")
+@SupervisedCluster(
+    nodes = 1,
+    settings = {
+      "supervised.strict=true",
+      "supervised.serialization.allow=io.supervised.workflow.StepsTest$Request"
+    })
 class StepsTest extends ScriptedRuns {
 
   private static final Retry THRICE = new Retry(3, DAY, DAY.multipliedBy(2));
@@ -247,5 +252,35 @@ class StepsTest extends ScriptedRuns {
     assertThat(effects).isEmpty();
     cluster.elapse(DAY);
     assertEnded(COMPLETED, "sent");
+  }
+
+  @Test
+  void the_text_of_an_exception_does_not_change_the_outcome_of_a_unit() {
+    for (String text : List.of("SUPV-12", "SUPV04305: sold out", "SUPV08204: sold out")) {
+      start(steps -> {
+        steps.onFailure(() -> effect(steps, "refund"));
+        steps.unit("take", () -> {
+          throw new IllegalStateException(text);
+        });
+      });
+      assertEnded(WorkflowStatus.FAILED, "refund");
+    }
+  }
+
+  record Request(String item) {}
+
+  @Test
+  void a_failed_cast_in_a_step_is_retried_if_the_recorded_values_have_their_declared_types() {
+    play(steps -> {
+      Request request = steps.call("request", key -> new Request("tea"));
+      List<Object> extras = steps.call("extras", key -> List.of("milk"));
+      steps.run("ask", THRICE, key -> {
+        effects.add(request.item());
+        Object reply = effects.size() == 1 ? "busy" : extras;
+        effects.add(((List<?>) reply).get(0).toString());
+      });
+    });
+    cluster.advanceTime(DAY.multipliedBy(2));
+    assertEnded(WorkflowStatus.COMPLETED, "tea", "tea", "milk");
   }
 }

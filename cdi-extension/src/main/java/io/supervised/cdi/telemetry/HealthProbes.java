@@ -1,6 +1,8 @@
 package io.supervised.cdi.telemetry;
 
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.problem.ProblemList;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -12,8 +14,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class HealthProbes {
 
   private static final String NAME = "supervised";
-  private static final Pattern MESSAGE_ID = Pattern.compile("SUPV\\d{5}");
 
   private HealthProbes() {}
 
@@ -65,8 +64,10 @@ public final class HealthProbes {
   }
 
   private static String idOf(Throwable failure) {
-    Matcher id = MESSAGE_ID.matcher(String.valueOf(failure.getMessage()));
-    return id.find() ? id.group() : failure.getClass().getName();
+    return FailureReason.withCauses(failure)
+        .flatMap(cause -> MessageParser.idOf(cause).stream())
+        .findFirst()
+        .orElse(failure.getClass().getName());
   }
 
   /**

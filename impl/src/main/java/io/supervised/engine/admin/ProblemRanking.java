@@ -1,6 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.StatusReport.Row;
+import io.supervised.engine.base.failure.MessageParser;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -63,10 +64,12 @@ final class ProblemRanking {
         "The database is unreachable since " + time(since, now) + " (reported by " + nodes + ").");
   }
 
-  /** A store also fails if its disk is full. The SQLState class 08 stands for a failed connection. */
+  /** A store also fails if its disk is full. Its other problems quote the names of children, which users choose. */
   private static boolean lacksDatabase(Row row) {
+    boolean quotesDriver =
+        List.of("store-failing", "store-maintenance", "store-internal-error").contains(row.kind());
     return row.kind().equals("discovery-failing")
-        || (row.kind().startsWith("store-") && row.message().contains("(SQLState 08"));
+        || (quotesDriver && MessageParser.quotesFailedConnection(row.message()));
   }
 
   /** A message has an id, the fact in its first sentence, possibly an exception in parentheses, and advice. */

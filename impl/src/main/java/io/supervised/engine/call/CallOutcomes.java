@@ -127,7 +127,9 @@ record CallOutcomes(Codec codec, ChildLocations cluster) {
     call.markUnanswered();
     Optional<StartFailure> failure = call.startFailure();
     if (host == null && failure.isPresent()) {
-      return failure(() -> CallLog.LOG.startFailed(call.child(), failure.get().cause()));
+      StartFailure start = failure.get();
+      return failure(
+          () -> start.reason().attachTo(CallLog.LOG.startFailed(call.child(), start.cause())));
     }
     Duration timeout = timeout(call);
     String node = host == null ? "" : cluster.nameOf(host);

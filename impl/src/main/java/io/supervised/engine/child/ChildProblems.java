@@ -1,10 +1,10 @@
 package io.supervised.engine.child;
 
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
@@ -35,6 +35,10 @@ public final class ChildProblems {
 
   private final Map<String, Failure> starts = new BoundedMap<>(CAPACITY);
   private final Map<String, Failure> runs = new BoundedMap<>(CAPACITY);
+
+  /** For each child that is to end, the failure after which its start is tried again. */
+  private final Map<String, Failure> retriedForEnd = new BoundedMap<>(CAPACITY);
+
   private volatile RunFailureListener runFailures = (child, method, cause) -> {};
 
   private final Supplier<List<Problem>> ofDeliveries;
@@ -57,6 +61,7 @@ public final class ChildProblems {
       String child,
       String source,
       String cause,
+      FailureReason reason,
       boolean onDemand,
       boolean ofStore,
       Instant since,
@@ -77,6 +82,7 @@ public final class ChildProblems {
 
   public synchronized void started(String child) {
     starts.remove(child);
+    retriedForEnd.remove(child);
   }
 
   /** Records why the stored entry of a child cannot be read, for the callers that keep waiting; null once it was read. */
@@ -113,29 +119,37 @@ public final class ChildProblems {
       boolean onDemand,
       Throwable cause) {
     String text = Thrown.text(cause); // runs the application's code, so not under the lock
+    FailureReason reason = StartFailure.reasonOf(cause);
     boolean ofStore =
         cause instanceof StateUnavailableException && (onDemand || source.equals(UNREAD));
     synchronized (this) {
       Failure before = failures.remove(key);
       Instant since = before == null ? Instant.now() : before.since();
       failures.put(
-          key, new Failure(child, source, text, onDemand, ofStore, since, System.nanoTime()));
+          key,
+          new Failure(child, source, text, reason, onDemand, ofStore, since, System.nanoTime()));
     }
   }
 
   /** The failure of the child's last start on this node, if that has failed. */
   public synchronized Optional<StartFailure> startFailure(String child) {
     return Optional.ofNullable(starts.get(child))
-        .map(last ->
-            new StartFailure(last.onDemand(), Long.toHexString(last.nanos()), last.cause()));
+        .map(last -> new StartFailure(
+            last.onDemand(), Long.toHexString(last.nanos()), last.reason(), last.cause()));
   }
 
-  /** Whether the child's start has failed recently, and not because of an outage of the store. */
+  /**
+   * Whether a child that is to end must do so without an activation. A failure from before the first question proves
+   * nothing, and neither does a transient one. The caller therefore tries the start, and asks again.
+   */
   public synchronized boolean cannotStart(String child) {
     Failure last = starts.get(child);
-    return last != null
-        && (!last.onDemand() || last.isWithin(RETENTION))
-        && !DeliveryRules.isOutage(last.cause());
+    if (last == null || startFailure(child).orElseThrow().isTransient()) {
+      retriedForEnd.remove(child);
+      return false;
+    }
+    Failure retried = retriedForEnd.put(child, last);
+    return retried != null && !retried.equals(last) && last.isWithin(RETENTION);
   }
 
   /** Whether it is too early for another start on demand. */
@@ -183,7 +197,14 @@ public final class ChildProblems {
     return state.keeper().failure().stream().map(failure -> {
       String cause = Thrown.text(failure.cause());
       return new Failure(
-          child.name(), child.bean().name(), cause, false, false, failure.since(), 0);
+          child.name(),
+          child.bean().name(),
+          cause,
+          FailureReason.NODE,
+          false,
+          false,
+          failure.since(),
+          0);
     });
   }
 

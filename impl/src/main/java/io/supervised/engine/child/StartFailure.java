@@ -1,5 +1,13 @@
 package io.supervised.engine.child;
 
+import io.supervised.OutboxFullException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.base.failure.MessageParser;
+import io.supervised.engine.child.ledger.DeliveryRules;
+import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,20 +19,55 @@ import java.util.regex.Pattern;
  * @param onDemand whether callers give up after one attempt
  * @param attempt distinguishes the failures of a child
  */
-public record StartFailure(boolean onDemand, String attempt, String cause) {
-  private static final Pattern TEXT = Pattern.compile("(true|false) (\\w+) (.*)", Pattern.DOTALL);
+public record StartFailure(boolean onDemand, String attempt, FailureReason reason, String cause) {
+  private static final Pattern TEXT =
+      Pattern.compile("(true|false) (\\p{Alnum}+)(?:_(\\w+))? (.*)", Pattern.DOTALL);
 
-  /** The wire format. */
+  /** The wire format. A node of format level 6 takes the reason for a part of the attempt, and sends none. */
   public String text() {
-    return onDemand + " " + attempt + " " + cause;
+    return onDemand + " " + attempt + "_" + reason + " " + cause;
   }
 
   /** Empty if the detail of a refusal is no start failure. */
   public static Optional<StartFailure> parse(String text) {
     Matcher parts = TEXT.matcher(text);
-    return parts.matches()
-        ? Optional.of(
-            new StartFailure(Boolean.parseBoolean(parts.group(1)), parts.group(2), parts.group(3)))
-        : Optional.empty();
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    String cause = parts.group(4);
+    FailureReason reason = parts.group(3) == null
+        ? MessageParser.reasonOfEarlierStart(cause)
+        : FailureReason.named(parts.group(3));
+    return Optional.of(
+        new StartFailure(Boolean.parseBoolean(parts.group(1)), parts.group(2), reason, cause));
+  }
+
+  /** Whether a later start can succeed without a repair. */
+  public boolean isTransient() {
+    return reason == FailureReason.OUTAGE || reason == FailureReason.TRANSIENT;
+  }
+
+  /** Classifies what a start has thrown, including its causes, because the container and the bean wrap them. */
+  static FailureReason reasonOf(Throwable thrown) {
+    if (FailureReason.LOST_ROW.hasCaused(thrown)) {
+      return FailureReason.LOST_ROW;
+    } else if (FailureReason.OUTAGE.hasCaused(thrown)) {
+      return FailureReason.OUTAGE;
+    }
+    return FailureReason.withCauses(thrown).anyMatch(StartFailure::passes)
+        ? FailureReason.TRANSIENT
+        : FailureReason.NODE;
+  }
+
+  /** A full outbox does not pass, because only a started child empties it. The SQLState class 08 is a failed connection. */
+  private static boolean passes(Throwable cause) {
+    return (cause instanceof SupervisedException
+            && !(cause instanceof OutboxFullException)
+            && DeliveryRules.isTransient(cause))
+        || FailureReason.of(cause) == FailureReason.TRANSIENT
+        || cause instanceof SQLTransientException
+        || cause instanceof SQLRecoverableException
+        || (cause instanceof SQLException sql
+            && String.valueOf(sql.getSQLState()).startsWith("08"));
   }
 }

@@ -3,11 +3,11 @@ package io.supervised.engine.codec;
 import static io.supervised.engine.codec.log.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.reflect.Reflection;
 import io.supervised.engine.codec.adapter.Adapter;
 import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.ContainerBoundTypes;
-import io.supervised.engine.codec.log.CodecMessages;
 import io.supervised.engine.codec.reflect.CollectionViews;
 import io.supervised.engine.codec.reflect.SignatureClosure;
 import io.supervised.engine.codec.tagged.TaggedReader;
@@ -138,7 +138,7 @@ public record StateSerialization(Codec codec) {
   }
 
   public static boolean isTooLarge(SerializationException refusal) {
-    return String.valueOf(refusal.getMessage()).startsWith(CodecMessages.TOO_LARGE);
+    return FailureReason.of(refusal) == FailureReason.TOO_LARGE;
   }
 
   public SerializationException notWritten(Class<?> type, String path, Throwable cause) {

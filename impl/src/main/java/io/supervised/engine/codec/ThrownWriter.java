@@ -1,5 +1,6 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.codec.tagged.BoundedOutput;
 import io.supervised.engine.codec.tagged.TaggedWriter;
 import java.io.IOException;
@@ -86,7 +87,9 @@ record ThrownWriter(
       writeFrames(withStack ? parts.frames() : List.of());
       out.bytes(serialized(thrown, parts));
       writeAll(Stream.ofNullable(parts.cause()), depth);
-      writeAll(parts.suppressed().stream(), depth);
+      Stream<Throwable> marker =
+          withStack ? Stream.empty() : FailureReason.markerForStorage(thrown).stream();
+      writeAll(Stream.concat(marker, parts.suppressed().stream()), depth);
     }
 
     private void writeAll(Stream<Throwable> linked, int depth) throws IOException {

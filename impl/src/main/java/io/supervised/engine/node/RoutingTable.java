@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -78,7 +79,8 @@ record RoutingTable(NodeWiring parts, LeaseGate gate, KnownNodes knownNodes)
         .flatMap(ArchiveReader::loss)
         .filter(
             lost -> !RegistrarNames.isRegistrar(child) && parts.segments.dependsOnArchive(child))
-        .map(lost -> new StartFailure(true, Long.toHexString(System.nanoTime()), lost))
+        .map(lost -> new StartFailure(
+            true, Long.toHexString(System.nanoTime()), FailureReason.LOST_ROW, lost))
         .or(() -> parts.host.problems().startFailure(child));
   }
 

@@ -6,6 +6,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.text.DurationText;
 import io.supervised.engine.base.text.Escapes;
 import java.lang.invoke.MethodHandles;
@@ -240,8 +241,6 @@ public interface OperationLog extends BasicLogger {
               + " Rely on a new field of a result only after the rollout. This is logged once for each method and membership")
   void defaultInResult(String caller, String what);
 
-  String LOW_ID = "SUPV03330";
-
   @Message(
       id = 3330,
       value =
@@ -318,7 +317,11 @@ public interface OperationLog extends BasicLogger {
       id = 37,
       value = "'%s' is not a page cursor. Pass the value of next() from the previous page, or null"
           + " for the first page")
-  IllegalArgumentException invalidCursor(String from);
+  IllegalArgumentException invalidCursorUnmarked(String from);
+
+  default IllegalArgumentException invalidCursor(String from) {
+    return FailureReason.INVALID_CURSOR.attachTo(invalidCursorUnmarked(from));
+  }
 
   @Message(
       id = 39,

@@ -2,6 +2,7 @@ package io.supervised.engine.segment;
 
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.child.entity.Observation;
@@ -166,6 +167,11 @@ public interface Registrar {
       return new Reply(Kind.ELSEWHERE, new SegmentHint(segment, moves).text());
     }
 
+    /** The refusal of a start for lack of memory. A node of format level 6 expects a conflict. */
+    public static Reply overloaded(String message, FormatGate formats) {
+      return new Reply(formats.allows(7) ? Kind.OVERLOADED : Kind.CONFLICT, message);
+    }
+
     public static Reply number(int number) {
       return new Reply(Kind.DONE, Integer.toString(number));
     }
@@ -279,6 +285,8 @@ public interface Registrar {
     /** Nothing was done: the name belongs to another segment. */
     ELSEWHERE,
     /** The holder lost the segment before the outcome was certain; the next holder must be asked. */
-    UNSETTLED
+    UNSETTLED,
+    /** Nothing was done: a node lacks the memory for a new child. Sent from format level 7. */
+    OVERLOADED
   }
 }

@@ -60,8 +60,17 @@ public interface SegmentChildren {
   /** As {@link io.supervised.engine.child.entity.EntityLife#expire}. */
   void expire(String child, Token token);
 
-  /** Whether a child can have durable events that an activation on this node would deliver. */
+  /**
+   * Whether a child that is to end can have durable events that an activation on this node would deliver. After a failed
+   * start, the answer is false only if a further one has failed since the last question, for a lasting reason.
+   */
   boolean deliversEvents(String child);
+
+  /** Whether the last start of a child on this node has failed. */
+  boolean hasFailedToStart(String child);
+
+  /** Whether that failure is too recent for another start. */
+  boolean hasJustFailed(String child);
 
   /** Whether a running child has undelivered durable events. */
   boolean hasEvents(String child);

@@ -88,8 +88,8 @@ public interface SegmentEnvironment {
 
   Instant now();
 
-  /** The reason for refusing new children, if a node is near its heap limit. */
-  Optional<String> memoryShortage();
+  /** The refusal of new children, if a node is near its heap limit. */
+  Optional<Registrar.Reply> memoryShortage();
 
   /** Whether a child must not run until the restore of a backup is complete. */
   boolean isPaused(String child);

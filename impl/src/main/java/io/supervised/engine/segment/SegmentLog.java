@@ -5,6 +5,7 @@ import io.supervised.RestartLimit;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.failure.FailureReason;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
@@ -78,7 +79,11 @@ public interface SegmentLog extends BasicLogger {
       id = 1851,
       value =
           "The state row of child '%s' cannot be read or written: %s. Check the database of supervised.store.data-source, and that the method's own rows use the same JTA data source")
-  SupervisedException rowFailed(String child, String cause);
+  SupervisedException rowFailedUnmarked(String child, String cause);
+
+  default SupervisedException rowFailed(String child, String cause) {
+    return FailureReason.OUTAGE.attachTo(rowFailedUnmarked(child, cause));
+  }
 
   @Message(
       id = 1852,

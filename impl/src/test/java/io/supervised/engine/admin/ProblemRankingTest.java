@@ -38,6 +38,7 @@ class ProblemRankingTest {
   @Test
   void any_other_summary_is_the_fact_of_the_most_severe_problem() {
     List<Row> problems = List.of(
+        problem("store-rejected-rows", "north", "29T04:00", "Child '(SQLState 08001)'"),
         problem("start-failing", "north", "29T04:00", "Its own database (SQLState 08001)"),
         problem("store-failing", "north", "29T05:08", "SUPV00424: Disk at 10.0.0.1 full. Act"));
     assertThat(ProblemRanking.summary(problems, NOW))

@@ -2,6 +2,7 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.wire.ByteBudget;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
@@ -123,7 +124,8 @@ class OutboxTest {
     assertThat(call.outcome()).isNotDone();
 
     transport.passTime();
-    streams.refused(HOST, transport.last(), new StartFailure(false, "1", "broken").text());
+    streams.refused(
+        HOST, transport.last(), new StartFailure(false, "1", FailureReason.NODE, "broken").text());
     outbox.expire("child", HOUR + 1_000);
     assertThat(call.outcome()).isDone();
   }

@@ -130,6 +130,16 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   }
 
   @Override
+  default boolean hasFailedToStart(String child) {
+    return false;
+  }
+
+  @Override
+  default boolean hasJustFailed(String child) {
+    return false;
+  }
+
+  @Override
   default boolean hasEvents(String child) {
     return false;
   }
@@ -190,7 +200,7 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   }
 
   @Override
-  default Optional<String> memoryShortage() {
+  default Optional<Registrar.Reply> memoryShortage() {
     return Optional.empty();
   }
 

@@ -75,11 +75,14 @@ public final class CommandRunner {
           command.getSubcommands().isEmpty() ? "Unexpected argument" : "Unknown command";
       err.println((word.startsWith("-") ? "Unknown option" : positional) + " '" + word + "'");
     } else {
-      err.println(
-          String.valueOf(invalid.getMessage()).replaceAll("(?s)('--[\\w-]+)=[^<].*", "$1'"));
+      err.println(withoutValues(invalid));
     }
     command.usage(err);
     return ExitCodes.USAGE;
+  }
+
+  private static String withoutValues(ParameterException invalid) {
+    return String.valueOf(invalid.getMessage()).replaceAll("(?s)('--[\\w-]+)=[^<].*", "$1'");
   }
 
   private static int reportFailure(Exception failed, PrintStream err) throws Exception {

@@ -3,7 +3,6 @@ package io.supervised.engine.child.ledger;
 import io.supervised.ActivationFailedException;
 import io.supervised.ChildFailedException;
 import io.supervised.DeliveryPolicy;
-import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
@@ -12,6 +11,7 @@ import io.supervised.QuorumLostException;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.codec.OtherReleaseException;
@@ -35,8 +35,6 @@ public record DeliveryRules(
     int maxKeyBytes,
     int maxConcurrent) {
   public static final DeliveryRules DEFAULT = of(DeliveryRules.class, error -> {});
-  /** The id of {@link LedgerLog#terminating}. */
-  private static final String TERMINATING = "SUPV04300";
 
   private static final int MAX_NAME = 1_024;
 
@@ -90,7 +88,7 @@ public record DeliveryRules(
     if (failure instanceof CompletionException || failure instanceof ExecutionException) {
       return failure.getCause() != null && isTransient(failure.getCause());
     } else if (failure instanceof ActivationFailedException) {
-      return isOutage(failure.toString());
+      return FailureReason.of(failure) == FailureReason.OUTAGE;
     }
     return failure.getClass() == NotExecutedException.class
         || Stream.of(
@@ -104,20 +102,11 @@ public record DeliveryRules(
             .anyMatch(type -> type.isInstance(failure));
   }
 
-  /**
-   * Whether a text that quotes the cause of a failed start tells of an unavailable store or replica, so that a later
-   * start can succeed. Only the text reaches other nodes. The loss of the child's own row is no outage.
-   */
-  public static boolean isOutage(String text) {
-    return text.matches("(?s).*(StateUnavailableException: (?!SUPV0710[03])|SUPV01851).*");
-  }
-
   /** Whether a failure can mean that the receiver waits for the sender: it has not answered in time, or is terminating too. */
   public static boolean maySignalDeadlock(Throwable failure) {
     return failure.getClass() == NotExecutedException.class
         || failure.getClass() == OutcomeUnknownException.class
-        || (failure instanceof NoSuchChildException
-            && String.valueOf(failure.getMessage()).startsWith(TERMINATING));
+        || FailureReason.of(failure) == FailureReason.TERMINATING;
   }
 
   /**
@@ -126,8 +115,8 @@ public record DeliveryRules(
    */
   public static boolean isRejection(Throwable failure) {
     return failure instanceof ChildFailedException
-        || !(failure instanceof SupervisedException
-            || String.valueOf(failure.getMessage()).startsWith("SUPV"));
+        || (!(failure instanceof SupervisedException)
+            && FailureReason.of(failure) == FailureReason.APPLICATION);
   }
 
   /** Schedules the next attempt after that many transient failures, which do not count. */

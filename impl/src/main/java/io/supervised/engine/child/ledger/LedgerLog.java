@@ -6,6 +6,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.text.DurationText;
 import io.supervised.engine.base.text.Escapes;
 import java.lang.invoke.MethodHandles;
@@ -239,7 +240,11 @@ public interface LedgerLog extends BasicLogger {
       value = "Child '%s' has ended and takes no calls, but %d of its messages are not"
           + " delivered yet. See the child's page for the cause. In an observer of EntityEnded,"
           + " use Entities.lastState")
-  NoSuchChildException terminating(String child, int messages);
+  NoSuchChildException terminatingUnmarked(String child, int messages);
+
+  default NoSuchChildException terminating(String child, int messages) {
+    return FailureReason.TERMINATING.attachTo(terminatingUnmarked(child, messages));
+  }
 
   @Message(
       id = 4330,
@@ -284,7 +289,11 @@ public interface LedgerLog extends BasicLogger {
   void undeliverable(String id, String type, String child, int attempts, @Cause Throwable cause);
 
   @Message(id = 4305, value = "The last recorded failure of this delivery was: %s")
-  SupervisedException recordedFailure(String failure);
+  SupervisedException recordedFailureUnmarked(String failure);
+
+  default SupervisedException recordedFailure(String failure) {
+    return FailureReason.RECORDED.attachTo(recordedFailureUnmarked(failure));
+  }
 
   @Message(
       id = 4306,

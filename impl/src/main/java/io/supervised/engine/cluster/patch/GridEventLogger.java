@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
+import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.cluster.log.ClusterLog;
-import java.util.List;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.util.logging.events.EventLogCategory;
 import org.infinispan.util.logging.events.EventLogLevel;
@@ -18,9 +18,6 @@ import org.infinispan.util.logging.events.impl.BasicEventLogger;
  */
 public final class GridEventLogger extends BasicEventLogger {
 
-  static final String SPLIT_BRAIN = "ISPN000314";
-  static final List<String> LOST_DATA = List.of("ISPN000312", "ISPN000313");
-
   private final boolean partitioned;
 
   private GridEventLogger(GlobalComponentRegistry components, boolean partitioned) {
@@ -36,9 +33,9 @@ public final class GridEventLogger extends BasicEventLogger {
 
   @Override
   public void log(EventLogLevel level, EventLogCategory category, String message) {
-    if (message.contains(SPLIT_BRAIN)) {
+    if (MessageParser.warnsOfSplitBrain(message)) {
       ClusterLog.LOG.debug(message);
-    } else if (LOST_DATA.stream().anyMatch(message::contains)) {
+    } else if (MessageParser.reportsLostData(message)) {
       ClusterLog.LOG.debug(message);
       if (!partitioned) {
         ClusterLog.LOG.sourcesLeft();

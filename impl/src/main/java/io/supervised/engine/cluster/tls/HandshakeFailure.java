@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
+import io.supervised.engine.base.failure.MessageParser;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -11,8 +12,6 @@ import javax.net.ssl.SSLException;
 
 /** Explains why a TLS handshake failed. */
 public final class HandshakeFailure {
-
-  private static final String ALERT = "Received fatal alert: ";
 
   private HandshakeFailure() {}
 
@@ -29,27 +28,24 @@ public final class HandshakeFailure {
     if (certificate.isPresent()) {
       return certificate;
     }
-    String message = String.valueOf(failed.getMessage());
-    int alert = message.indexOf(ALERT); // newer JDKs add a prefix
-    if (alert >= 0) {
-      return Optional.of("it rejected this node with '" + message.substring(alert + ALERT.length())
-          + "'; its log has the reason");
+    Optional<String> alert = MessageParser.tlsAlertOf(failed);
+    if (alert.isPresent()) {
+      return Optional.of(
+          "it rejected this node with '" + alert.get() + "'; its log has the reason");
     }
     if (isClosedByPeer(failed)) {
       return Optional.empty();
     }
-    return Optional.of(isNotTls(message) ? "it does not use TLS" : message);
+    return Optional.of(
+        MessageParser.isNotTls(failed)
+            ? "it does not use TLS"
+            : String.valueOf(failed.getMessage()));
   }
 
   /** Whether the other end has closed the connection. */
   public static boolean isClosedByPeer(IOException failed) {
     return causes(failed)
         .anyMatch(cause -> cause instanceof EOFException || cause instanceof SocketException);
-  }
-
-  /** Matches the JDK's messages for bytes that are not TLS, some of which resemble the oldest SSL versions. */
-  private static boolean isNotTls(String message) {
-    return message.contains("Unsupported or unrecognized") || message.contains("SSL V2.0");
   }
 
   private static Stream<Throwable> causes(Throwable failed) {

@@ -2,6 +2,7 @@ package io.supervised.engine.codec.index;
 
 import io.supervised.NotExecutedException;
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.failure.FailureReason;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
@@ -64,7 +65,11 @@ public interface QueryLog extends BasicLogger {
       id = 7704,
       value =
           "The cursor is damaged, is of another entity type or order, or a release has changed that order. Pass QueryPage.next() of the previous page, or null to begin again")
-  IllegalArgumentException invalidCursor();
+  IllegalArgumentException invalidCursorUnmarked();
+
+  default IllegalArgumentException invalidCursor() {
+    return FailureReason.INVALID_CURSOR.attachTo(invalidCursorUnmarked());
+  }
 
   @Message(id = 7705, value = "The component '%s' of the row %s does not fit. Declare it as %s")
   IllegalArgumentException wrongComponent(String component, String row, String type);

@@ -3,6 +3,7 @@ package io.supervised.engine.codec.log;
 import io.supervised.ChildFailedException;
 import io.supervised.SerializationException;
 import io.supervised.StartupException;
+import io.supervised.engine.base.failure.FailureReason;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.Messages;
 import org.jboss.logging.annotations.Cause;
@@ -16,9 +17,6 @@ import org.jboss.logging.annotations.Pos;
 public interface CodecMessages {
 
   CodecMessages MESSAGES = Messages.getBundle(MethodHandles.lookup(), CodecMessages.class);
-
-  /** The prefix of the message of {@link #tooLarge}. */
-  String TOO_LARGE = "SUPV00332";
 
   @Message(id = 330, value = "%s cannot be serialized: class %s is not Serializable. %s")
   SerializationException notSerializable(
@@ -63,8 +61,12 @@ public interface CodecMessages {
       value = "%s cannot be serialized: with this object of class %s it exceeds %d bytes. Send less"
           + " data, or raise supervised.call.max-bytes (for a state, supervised.state.max-size)"
           + " on all nodes")
-  SerializationException tooLarge(
+  SerializationException tooLargeUnmarked(
       @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Pos(3) int limit);
+
+  default SerializationException tooLarge(String typeName, String path, int limit) {
+    return FailureReason.TOO_LARGE.attachTo(tooLargeUnmarked(typeName, path, limit));
+  }
 
   @Message(
       id = 333,

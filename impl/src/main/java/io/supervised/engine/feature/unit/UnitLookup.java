@@ -6,13 +6,13 @@ import io.supervised.GivenUpException;
 import io.supervised.NoSuchChildException;
 import io.supervised.UnitOfWork;
 import io.supervised.WrongTypeException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.entity.Observation;
-import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -63,7 +63,7 @@ public record UnitLookup(
           | NoSuchChildException
           | WrongTypeException
           | IllegalStateException refused) {
-        if (held || DeliveryRules.isOutage(refused.toString())) {
+        if (held || FailureReason.OUTAGE.hasCaused(refused)) {
           throw refused;
         }
         unit.withdraw(entity, refused);

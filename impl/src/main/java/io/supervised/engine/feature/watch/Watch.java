@@ -1,6 +1,7 @@
 package io.supervised.engine.feature.watch;
 
 import io.supervised.NoSuchChildException;
+import io.supervised.engine.base.failure.FailureReason;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -130,7 +131,8 @@ final class Watch implements Flow.Subscription {
 
   void failIfTimedOut() {
     if (nanosLeft() <= 0) {
-      fail(WatchLog.LOG.timedOut(child(), timeout, lastFailure));
+      fail(FailureReason.AWAIT_TIMEOUT.attachTo(
+          WatchLog.LOG.timedOut(child(), timeout, lastFailure)));
     }
   }
 

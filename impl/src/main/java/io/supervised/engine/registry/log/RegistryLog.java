@@ -2,6 +2,7 @@ package io.supervised.engine.registry.log;
 
 import io.supervised.OutcomeUnknownException;
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.failure.FailureReason;
 import java.lang.invoke.MethodHandles;
 import java.util.Set;
 import org.jboss.logging.BasicLogger;
@@ -74,14 +75,22 @@ public interface RegistryLog extends BasicLogger {
       value =
           "Table supervised_entry has lost the state row of child '%s', so the child does not start."
               + " Put the row back from a dump, or terminate the child to give up its state")
-  StateUnavailableException stateRowMissing(String child);
+  StateUnavailableException stateRowMissingUnmarked(String child);
+
+  default StateUnavailableException stateRowMissing(String child) {
+    return FailureReason.LOST_ROW.attachTo(stateRowMissingUnmarked(child));
+  }
 
   @Message(
       id = 7103,
       value =
           "Table supervised_entry has the state of child '%s', but no entry, so the name is unavailable."
               + " Put the row back from a dump. To give up the state, delete its row as 'Deleted rows' in store.md shows")
-  StateUnavailableException entryRowMissing(String child);
+  StateUnavailableException entryRowMissingUnmarked(String child);
+
+  default StateUnavailableException entryRowMissing(String child) {
+    return FailureReason.LOST_ROW.attachTo(entryRowMissingUnmarked(child));
+  }
 
   @Message(
       id = 7101,

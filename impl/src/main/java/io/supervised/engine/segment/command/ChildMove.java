@@ -72,7 +72,8 @@ record ChildMove(
         throw reply.detail().isEmpty()
             ? OperationLog.LOG.givenUpDoesNotMove(child)
             : OperationLog.LOG.wouldLoseState(description, child, reply.detail());
-      case PRESENT, ELSEWHERE, UNSETTLED -> throw new IllegalStateException(reply + " to a move");
+      case PRESENT, ELSEWHERE, UNSETTLED, OVERLOADED ->
+        throw new IllegalStateException(reply + " to a move");
     };
   }
 

@@ -10,6 +10,7 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.StateUnavailableException;
+import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.CallOptions;
@@ -24,7 +25,6 @@ import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
-import io.supervised.engine.segment.memory.MemoryGuard;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
@@ -156,11 +156,10 @@ public record ChildOperations(
   }
 
   private StartResult result(ChildSpec<?> spec, Reply reply) {
-    // sent as a conflict, which nodes of every release understand
-    if (reply.kind() == Kind.CONFLICT && MemoryGuard.isRefusal(reply.detail())) {
-      return new Rejected(spec.name(), new OverloadedException(reply.detail()));
-    }
-    return switch (reply.kind()) {
+    boolean lacksMemory =
+        reply.kind() == Kind.CONFLICT && MessageParser.isEarlierMemoryRefusal(reply.detail());
+    return switch (lacksMemory ? Kind.OVERLOADED : reply.kind()) {
+      case OVERLOADED -> new Rejected(spec.name(), new OverloadedException(reply.detail()));
       case DONE -> new Started(children.apply(spec));
       case PRESENT -> new AlreadyStarted(children.apply(spec), reply.asNode());
       case CONFLICT ->

@@ -33,11 +33,15 @@ public record DeferredTermination(
   public Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
     SegmentChildren children = segment.context().children();
     boolean announces = entry.storedSpec().filter(children::announcesEnd).isPresent();
-    if (!entry.work().inUnit()
-        && ((!announces && entry.work().messages() == 0) || !children.deliversEvents(child))) {
+    // A start that could not read the record leaves a due time, but no number of messages.
+    boolean mayHaveEvents = announces
+        || entry.work().messages() > 0
+        || (!entry.work().isNone() && children.hasFailedToStart(child));
+    if (!entry.work().inUnit() && !(mayHaveEvents && children.deliversEvents(child))) {
       return atOnce(announces);
+    } else if (!children.hasJustFailed(child)) {
+      var unused = new SegmentPassivation(segment).wake(child);
     }
-    var unused = new SegmentPassivation(segment).wake(child);
     return Optional.of(Reply.POSTPONED.now());
   }
 
@@ -53,9 +57,12 @@ public record DeferredTermination(
     } else if (!children.deliversEvents(child) || controller.isGivenUp()) {
       return atOnce(announces);
     } else if (activation.active().isEmpty()) {
-      boolean mayHaveEvents =
-          activation.isRunning() ? stopped : announces || activation.work().messages() > 0;
-      return mayHaveEvents ? Optional.of(Reply.POSTPONED.now()) : atOnce(announces);
+      boolean uncounted =
+          segment.context().isEntity(controller.spec()) && children.hasFailedToStart(child);
+      boolean mayHaveEvents = activation.isRunning()
+          ? stopped
+          : announces || uncounted || activation.work().messages() > 0;
+      return mayHaveEvents ? Optional.of(afterNextStart(controller)) : atOnce(announces);
     } else if (isCommitting(controller)) {
       return Optional.of(Reply.POSTPONED.now());
     }
@@ -65,6 +72,18 @@ public record DeferredTermination(
     }
     return Optional.of(
         announces || children.hasEvents(child) ? commit(controller, token) : Reply.POSTPONED.now());
+  }
+
+  /** A child with a restart limit keeps its backoff, because further starts could use that limit up. */
+  private CompletionStage<Reply> afterNextStart(ChildController controller) {
+    SegmentChildren children = segment.context().children();
+    if (controller.spec().limit().isUnlimited()
+        && children.hasFailedToStart(child)
+        && !children.hasJustFailed(child)) {
+      controller.activation().endBackoff();
+      segment.reconcile(child);
+    }
+    return Reply.POSTPONED.now();
   }
 
   /** Writes the tombstone of a child that is alive. If a call that still runs deletes it as well, that call comes first. */

@@ -10,6 +10,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Expiry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RestartBackoff;
 import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentEvents;
@@ -149,8 +150,10 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public Optional<String> memoryShortage() {
-    return memoryShortage.get();
+  public Optional<Reply> memoryShortage() {
+    return memoryShortage
+        .get()
+        .map(message -> Reply.overloaded(message, shared.children.stateCodec().formats()));
   }
 
   @Override

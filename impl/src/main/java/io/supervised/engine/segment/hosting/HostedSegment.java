@@ -277,6 +277,16 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
+  public boolean hasFailedToStart(String child) {
+    return children.problems().startFailure(child).isPresent();
+  }
+
+  @Override
+  public boolean hasJustFailed(String child) {
+    return children.problems().hasJustFailed(child);
+  }
+
+  @Override
   public boolean hasEvents(String child) {
     return children.find(child).filter(live -> live.life().hasEvents()).isPresent();
   }

@@ -68,11 +68,6 @@ public final class MemoryGuard {
     this.clock = clock;
   }
 
-  /** Whether the reason for a rejected start comes from a guard. */
-  public static boolean isRefusal(String reason) {
-    return reason.startsWith(OperationLog.LOW_ID);
-  }
-
   /** May block. */
   public void check(SharedSignal cluster) {
     HeapReading heap = HeapReading.take();

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.passivation;
 
 import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
@@ -221,7 +222,13 @@ public final class DueWakeup {
   private CompletionStage<Boolean> activate(
       String child, ChildEntry entry, SegmentPassivation segment) {
     if (segment.hasExpired(child)) {
-      return segment.expire(child, entry).thenApply(reply -> !reply.isUnsettled());
+      return host.problems()
+                  .startFailure(child)
+                  .filter(StartFailure::isTransient)
+                  .isPresent()
+              && !mayRetry(child)
+          ? CompletableFuture.completedFuture(false)
+          : segment.expire(child, entry).thenApply(reply -> !reply.isUnsettled());
     } else if (!isDue(child, entry)
         || (host.problems().startFailure(child).isPresent() && !mayRetry(child))) {
       return CompletableFuture.completedFuture(false);

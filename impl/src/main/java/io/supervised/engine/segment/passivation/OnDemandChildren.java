@@ -189,7 +189,7 @@ public final class OnDemandChildren {
     StartOrder order = new StartOrder(
         child, newStartId(bean, inUnit), ChildSpecConverter.declared(bean).encoded());
     var unused = segments.start(order).thenAccept(reply -> {
-      if (reply.kind() == Kind.CONFLICT) {
+      if (reply.kind() == Kind.CONFLICT || reply.kind() == Kind.OVERLOADED) {
         blockingExecutor.execute(() -> start(child, bean, inUnit)); // which reports the reason
       } else {
         inFlight.remove(child);

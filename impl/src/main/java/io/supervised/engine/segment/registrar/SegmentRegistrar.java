@@ -100,9 +100,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     } else if (isPassivated(order.child())) {
       return passivation().start(order.child(), order.operation(), spec);
     }
-    Optional<String> refusal = segment.context().node().memoryShortage();
+    Optional<Reply> refusal = segment.context().node().memoryShortage();
     if (refusal.isPresent() && !order.isOfNoUser()) {
-      return new Reply(Kind.CONFLICT, refusal.get()).now();
+      return refusal.get().now();
     }
     return segment.decide(order.child(), name -> name.start(order.operation(), spec));
   }

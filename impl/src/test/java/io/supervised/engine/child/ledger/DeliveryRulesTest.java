@@ -2,16 +2,15 @@ package io.supervised.engine.child.ledger;
 
 import static io.supervised.engine.child.ledger.DeliveryRules.isTransient;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.supervised.ActivationFailedException;
+import io.supervised.NoSuchChildException;
 import io.supervised.QuorumLostException;
-import io.supervised.StateUnavailableException;
-import io.supervised.engine.registry.log.RegistryLog;
-import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.base.failure.FailureReason;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeliveryRulesTest {
@@ -27,21 +26,22 @@ class DeliveryRulesTest {
 
   @Test
   void a_failed_start_is_transient_only_if_an_outage_has_caused_it() {
-    assertThat(failedStarts(
-            SegmentLog.LOG.archiveUnavailable(1),
-            SegmentLog.LOG.rowFailed("a", "connection lost"),
-            new StateUnavailableException(RegistryLog.LOG.queryInterrupted())))
-        .allMatch(DeliveryRules::isTransient);
-    assertThat(failedStarts(
-            RegistryLog.LOG.stateRowMissing("a"),
-            RegistryLog.LOG.entryRowMissing("a"),
-            new IOException()))
-        .noneMatch(DeliveryRules::isTransient);
+    assertThat(FailureReason.values())
+        .filteredOn(
+            reason -> isTransient(reason.attachTo(new ActivationFailedException("SUPV01851"))))
+        .containsExactly(FailureReason.OUTAGE);
   }
 
-  private static Stream<Throwable> failedStarts(Throwable... causes) {
-    return Stream.of(causes)
-        .map(cause -> new ActivationFailedException("failed to start: " + cause));
+  @Test
+  void the_text_of_an_exception_makes_it_neither_a_failure_of_the_node_nor_a_deadlock() {
+    assertThat(DeliveryRules.isRejection(new IllegalArgumentException("SUPV03500: sold out")))
+        .isTrue();
+    assertThat(DeliveryRules.isRejection(catchThrowable(() -> DeliveryRules.checkName("key", ""))))
+        .isFalse();
+    assertThat(DeliveryRules.maySignalDeadlock(new NoSuchChildException("SUPV04300: sold out")))
+        .isFalse();
+    assertThat(DeliveryRules.maySignalDeadlock(LedgerLog.LOG.terminating("a", 1)))
+        .isTrue();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.patch;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.failure.MessageParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -146,9 +147,8 @@ class PatchLinkageTest {
   void the_libraries_contain_the_texts_that_patches_match() {
 
     assertThat(new String(bytes("org/infinispan/util/logging/events/Messages_$bundle"), ISO_8859_1))
-        .contains(GridEventLogger.SPLIT_BRAIN + ": Lost at least half")
-        .contains(
-            GridEventLogger.LOST_DATA.stream().map(id -> id + ": Lost data").toList());
+        .contains(MessageParser.SPLIT_BRAIN + ": Lost at least half")
+        .contains(MessageParser.LOST_DATA.stream().map(id -> id + ": Lost data").toList());
   }
 
   private static boolean mayOverride(ClassNode type, MethodNode method) {
