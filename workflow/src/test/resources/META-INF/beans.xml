@@ -1,2 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<beans xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0" bean-discovery-mode="annotated"/>
+<beans xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0" bean-discovery-mode="annotated">
+  <scan>
+    <!-- A strict node refuses this workflow, so only its own test deploys it. -->
+    <exclude name="io.supervised.workflow.TrapsTest$Forking"/>
+  </scan>
+</beans>

@@ -46,7 +46,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@SupervisedCluster(nodes = 1, settings = "supervised.context.enforce-roles=true")
+@SupervisedCluster(
+    nodes = 1,
+    beans = TrapsTest.Forking.class,
+    settings = "supervised.context.enforce-roles=true")
 class TrapsTest extends ScriptedRuns {
 
   /** The mistake stops the run before its next effect, and a cancellation still compensates. */
