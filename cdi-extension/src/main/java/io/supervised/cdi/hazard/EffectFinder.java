@@ -205,9 +205,15 @@ final class EffectFinder {
             .anyMatch(effect -> effect.action() != Action.ADVANCE)
         || sites.stream()
             .anyMatch(site -> (site.step().kind() == Kind.WRITE && site.in() instanceof Method)
-                || (graph.usesLibrary(site)
-                    && site.name()
-                        .matches("(remind|cancel|schedule|send|fire|terminate|start).*|delete")));
+                || (graph.usesLibrary(site) && !isHarmless(site)));
+  }
+
+  /** An unknown method of a library may reach a child, as that of a lock or a workflow does. */
+  private static boolean isHarmless(Site call) {
+    return call.step().owner().matches("(java/(lang|util|math|time|text)/.*|.*Logger)?")
+        || call.name()
+            .matches(
+                "(get|is)([A-Z].*)?|<init>|id|name|now|entities|child|proxy|within|call|read|ifExists|count|size");
   }
 
   private Stream<Trace> tracesOf(Site site) {

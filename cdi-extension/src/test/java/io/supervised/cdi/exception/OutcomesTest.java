@@ -71,6 +71,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares what each exception says with what has changed. Calls come from both nodes, so one is local and one remote. */
 @Tag("nodes")
 @Tag("gate")
+@Tag("proves:outcomes")
 class OutcomesTest {
 
   private static final List<Application> NODES = new ArrayList<>();
