@@ -9,6 +9,7 @@ import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.jgroups.QuietCloser;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.patch.GridTransport;
+import io.supervised.engine.cluster.patch.LatinDigits;
 import io.supervised.engine.cluster.patch.LibraryCheck;
 import io.supervised.engine.cluster.patch.PendingRequestRetrier;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -136,6 +137,7 @@ public final class Cluster {
     if (providedManager != null) {
       return new ProvidedGrid(options, providedManager);
     }
+    LatinDigits.install();
     String stack = JGroupsStack.xml(options.discovery(), endpoint, endpoints, sockets.isSecure());
     return new OwnGrid(options, loader, stack, name, sockets);
   }

@@ -224,4 +224,13 @@ public interface ClusterLog extends BasicLogger {
       value =
           "This node cannot read the data grid: %s. It may be shutting down, or cut off from other nodes. Retry later, or on another node")
   NotExecutedException gridUnreadable(String reason, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2753,
+      value =
+          "JGroups cannot run with the digits of the default locale %s, so the JVM now formats with"
+              + " %s. Pass a locale wherever the application needs its own digits, and start the JVM with"
+              + " -Duser.extensions=u-nu-latn")
+  void digitsReplaced(String found, String replacement);
 }

@@ -5,7 +5,7 @@
  * <ul>
  *   <li>JGroups: {@code FixedStack} replaces the standard protocols with {@code GridTransport}, {@code GridDiscovery}, {@code SplitDetector},
  *       {@code SocketFailureDetector}, {@code SuspectVerifier}, {@code GridMembership} and {@code UnicastCredits}. {@code DirectDelivery}
- *       saves a thread switch, and {@code ReusingBundler} and {@code GridUnicasts} save copies.
+ *       saves a thread switch, and {@code ReusingBundler} and {@code GridUnicasts} save copies. {@code LatinDigits} lets it print numbers.
  *   <li>Infinispan's merges: {@code MergeStrategy}, {@code ConflictResolutionRetrier}, {@code SegmentChecksums} and
  *       {@code WriteTracking}.
  *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code PendingRequestRetrier}, {@code DepartedListeners},
