@@ -324,6 +324,7 @@ final class ActivationEnd implements CommitContext.Ending {
     child.timers().end();
     child.mailbox().close();
     try {
+      child.parts().forEach(ActivationPart::stopping);
       if (running != null) {
         running.awaitEnd();
       }

@@ -16,6 +16,9 @@ public interface ActivationPart {
   /** The child has become active. A part that is created later does not get this call. */
   default void activated() {}
 
+  /** The child takes no more calls or requests, and waits for its running calls. A part that is created later does not get this call. */
+  default void stopping() {}
+
   /** The write of a checkpoint with this ledger has ended. Called in the order of the writes. */
   default void written(Ledger ledger, WriteOutcome outcome) {}
 

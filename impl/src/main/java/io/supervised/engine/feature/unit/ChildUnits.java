@@ -89,6 +89,11 @@ public final class ChildUnits implements ActivationPart {
     resume();
   }
 
+  @Override
+  public void stopping() {
+    coordinator.abortOnceOverdue();
+  }
+
   /** Has the node look after the lock and the decisions, if there are any. */
   private void resume() {
     if (isBusy()) {

@@ -74,6 +74,17 @@ final class Coordinator {
   }
 
   /**
+   * Sends the abort that the participants cannot ask for while this activation stops. Answering them would not suffice,
+   * because a question waits at its sender behind the calls that the activation refuses. For any thread.
+   */
+  void abortOnceOverdue() {
+    UnitScope scope = open;
+    if (scope != null && !scope.abortIfOverdue(node)) {
+      var unused = node.later(this::abortOnceOverdue);
+    }
+  }
+
+  /**
    * Invokes a method until it has no conflict. The call keeps its place meanwhile, and lends its turn only to other
    * units and to the calls that it has deadlocked with.
    *
@@ -236,6 +247,9 @@ final class Coordinator {
         begun.footprint().keyed(name(), key, false);
       }
       open = begun;
+      if (!child.isRunning()) {
+        abortOnceOverdue();
+      }
       child
           .mailbox()
           .reserve(new Reservation(

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,9 @@ final class Participant {
   private final NodeUnits node;
   private final UniqueValues values;
   private volatile @Nullable Hold hold;
+
+  /** The scope of the joined call that runs, until an abort has been passed on to its entities. */
+  private final AtomicReference<@Nullable UnitScope> running = new AtomicReference<>();
 
   /** The unique values from before the lock. */
   private Map<String, String> committed = Map.of();
@@ -150,6 +154,7 @@ final class Participant {
     ChangeProbe probe = ChangeProbe.beforeCall(context);
     JoinedCommit part = new JoinedCommit(
         scope, lock, method, call.identity() == null && invocation.mode().readOnly());
+    running.set(scope);
     try {
       Object result = invoke(invocation.with(part, invocation.mode().inUnit(false)), next);
       boolean changed = creates || probe.hasChanged();
@@ -171,6 +176,8 @@ final class Participant {
       node.abort(joined.id(), scope.entities());
       var unused = end(false);
       throw failed;
+    } finally {
+      running.set(null);
     }
   }
 
@@ -350,6 +357,8 @@ final class Participant {
     Verdict outcome = commit ? Verdict.COMMITTED : Verdict.ABORTED;
     if (!holds(id)) {
       return otherwise.get();
+    } else if (!commit) {
+      passOnAbort(id);
     }
     Supplier<CompletionStage<Verdict>> work = () -> holds(id)
         ? end(commit).thenApply(safe -> safe ? outcome : Verdict.UNDECIDED)
@@ -359,6 +368,19 @@ final class Participant {
       child.enqueue(task);
     }
     return task.result();
+  }
+
+  /** Until the running call has voted, only this entity knows whom it has called. */
+  private void passOnAbort(UnitId id) {
+    UnitScope scope = running.get();
+    // The coordinator of an ordinary bean's unit decides an abort only in its turn.
+    if (scope != null
+        && scope.id().equals(id)
+        && !id.coordinator().equals(name())
+        && running.compareAndSet(scope, null)) {
+      var unused = scope.failed(UnitConflictException.interrupted("its coordinator has ended it"));
+      node.execute(() -> node.abort(id, scope.entities()));
+    }
   }
 
   /** Saves waking a worker. This thread must not block or run code of the application. */

@@ -70,6 +70,10 @@ public final class UnitScope {
 
   private UnitId id;
   private @Nullable Throwable failure;
+
+  /** Whether a participant may have learnt of the failure, which can then no longer be withdrawn. */
+  private boolean failedForGood;
+
   private boolean sealed;
   private @Nullable String contested;
 
@@ -165,6 +169,9 @@ public final class UnitScope {
       throw refusal;
     }
     failure = null;
+    if (failedForGood) {
+      throw failed(UnitConflictException.interrupted("its participants have been released"));
+    }
     entities.remove(entity);
     if (runningEntity == null && entities.isEmpty()) {
       id = id.coordinatedBy(NO_COORDINATOR);
@@ -355,6 +362,7 @@ public final class UnitScope {
     stubs = stubs == null ? null : new UnitStubs(this);
     footprint = new Footprint();
     failure = null;
+    failedForGood = false;
     changingCalls = 0;
     entities.clear();
     changes.clear();
@@ -511,10 +519,30 @@ public final class UnitScope {
 
   /** Returns whether the attempt can no longer commit. A method that hangs must not keep its entities locked. */
   synchronized boolean failIfOverdue() {
-    if (TaskClock.current().nanoTime() - deadline >= 0) {
+    if (isOverdue()) {
       var unused = failed(UnitConflictException.interrupted("its deadline has passed"));
     }
-    return failure != null;
+    failedForGood = failure != null;
+    return failedForGood;
+  }
+
+  private boolean isOverdue() {
+    return TaskClock.current().nanoTime() - deadline >= 0;
+  }
+
+  /** Fails an overdue attempt that is not sealed, and releases its entities. Returns whether it has done so. */
+  boolean abortIfOverdue(NodeUnits node) {
+    UnitId attempt;
+    List<String> locked;
+    synchronized (this) {
+      if (!isOverdue() || !failIfOverdue()) {
+        return false;
+      }
+      attempt = id;
+      locked = entities();
+    }
+    node.abort(attempt, locked);
+    return true;
   }
 
   /**
