@@ -176,10 +176,10 @@ public final class SegmentSupervisor {
     }
   }
 
-  /** Visits the children that are starting or active, and have not been asked to stop. */
+  /** Visits the children that are starting, active or stopping, all of which may run code. */
   public void forEachRunning(BiConsumer<String, Token> consumer) {
     names.children().forEach(child -> {
-      if (child.activation().isRunning()) {
+      if (child.activation().hasInstance()) {
         consumer.accept(child.name(), child.activation().lastToken());
       }
     });

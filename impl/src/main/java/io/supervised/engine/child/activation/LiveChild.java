@@ -515,12 +515,10 @@ public final class LiveChild implements EntityActivation, Movable {
         || (rule.waitsForIdle(pendingFor) && isBusyFor(busyFor.toNanos()));
   }
 
-  /** Ignores a work loop, which has no end to wait for, and a stopping child, which already has a time limit. */
+  /** Ignores a work loop, which has no end to wait for. The call of a stopping child would keep the segment closed. */
   private boolean isBusyFor(long nanos) {
     boolean starting = end.isStartingOrActive() && !end.isRunning();
-    return starting
-        ? System.nanoTime() - createdNanos >= nanos
-        : end.isRunning() && calls.isBusyFor(nanos);
+    return starting ? System.nanoTime() - createdNanos >= nanos : calls.isBusyFor(nanos);
   }
 
   @Override

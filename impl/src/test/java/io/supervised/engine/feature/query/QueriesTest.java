@@ -16,13 +16,14 @@ import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;
 import java.math.BigDecimal;
@@ -31,6 +32,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -199,6 +201,35 @@ class QueriesTest {
     }
   }
 
+  /** The call that the handoff waits for could be the one that makes the query. */
+  @Test
+  void a_segment_answers_while_its_handoff_waits_for_the_call_of_a_stopping_entity() {
+    try (QueryCluster cluster = new QueryCluster("queries", options -> options)) {
+      ClusterSupervisor node = start(cluster, "a");
+      NodeWiring parts = DeliveryControl.node(node).orElseThrow().parts();
+      Entities<Item> items = node.entities(Item.class);
+      items.get("x").visit();
+      String latch = UUID.randomUUID().toString();
+      items.child("x").cast(item -> item.block(latch));
+      await().atMost(SOON).until(() -> BLOCKED.containsKey(latch));
+      LiveChild blocked = parts.host.find("item/x").orElseThrow();
+      CompletableFuture<Void> restarted = CompletableFuture.runAsync(
+          () -> node.restartChild("item/x"), task -> new Thread(task).start());
+      try {
+        await().atMost(SOON).until(() -> !blocked.isRunning());
+        parts.segments.close(parts.segments.homeOf("item/x"));
+
+        assertThat(items.query().ids()).containsExactly("x");
+        assertThat(blocked.mustStay(Duration.ZERO, Duration.ZERO))
+            .as("postpones a rebalance")
+            .isTrue();
+      } finally {
+        BLOCKED.remove(latch).complete(null);
+      }
+      assertThat(restarted).succeedsWithin(SOON);
+    }
+  }
+
   @Test
   @Tag("gate")
   void with_h2() throws SQLException {
@@ -270,8 +301,6 @@ class QueriesTest {
         assertThat(all.equalTo("number", 0).ids())
             .containsExactlyElementsOf(idsOf(each -> each.number() == 0));
       }
-      // The handoff of a segment would wait for the blocked call, and the query for that handoff.
-      await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
       moveDuringQuery(a, model.keySet().iterator().next());
       QueryCluster.awaitPassivation(a);
       int before = activations.get();
