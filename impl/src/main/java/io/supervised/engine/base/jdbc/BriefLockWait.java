@@ -11,6 +11,10 @@ import java.sql.Statement;
  */
 final class BriefLockWait {
 
+  /** A transaction in doubt has lost its metadata lock with its session, and is waited for by InnoDB instead. */
+  private static final String MARIADB_PREFIX =
+      "SET STATEMENT lock_wait_timeout = 1, innodb_lock_wait_timeout = 1 FOR ";
+
   private BriefLockWait() {}
 
   /** Runs a statement in auto-commit mode, and leaves the settings of the session as they were. */
@@ -19,7 +23,7 @@ final class BriefLockWait {
     try (Statement statement = connection.createStatement()) {
       switch (dialect) {
         case POSTGRESQL -> statement.execute("SET LOCAL lock_timeout = '500ms'; " + ddl);
-        case MARIADB -> statement.execute("SET STATEMENT lock_wait_timeout = 1 FOR " + ddl);
+        case MARIADB -> statement.execute(MARIADB_PREFIX + ddl);
         case MYSQL ->
           withSetting(
               statement, "@@SESSION.lock_wait_timeout", "SET SESSION lock_wait_timeout = ", 1, ddl);
@@ -53,8 +57,8 @@ final class BriefLockWait {
                 + "; EXIT; EXCEPTION WHEN lock_not_available THEN PERFORM pg_sleep(5); END; END LOOP; END $$";
           case MARIADB ->
             "EXECUTE IMMEDIATE 'BEGIN NOT ATOMIC DECLARE locked BOOL;"
-                + " DECLARE CONTINUE HANDLER FOR 1205 SET locked = TRUE; REPEAT SET locked = FALSE;"
-                + " SET STATEMENT lock_wait_timeout = 1 FOR " + ddl
+                + " DECLARE CONTINUE HANDLER FOR 1205 SET locked = TRUE; REPEAT SET locked = FALSE; "
+                + MARIADB_PREFIX + ddl
                 + "; DO SLEEP(5 * locked); UNTIL NOT locked END REPEAT; END'";
           case MYSQL -> "SET SESSION lock_wait_timeout = 1;\n" + ddl;
           case SQLSERVER, H2 -> "SET LOCK_TIMEOUT 1000;\n" + ddl;

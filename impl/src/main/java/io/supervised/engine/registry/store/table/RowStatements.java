@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -260,6 +262,13 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   /** As {@link #replace}, for a row that {@link #updateInTransaction} writes. */
   boolean claim(Row row, @Nullable String expected) throws SQLException {
     return replace(row, expected);
+  }
+
+  /** The ids of the rows that are not known to be locked. Standard SQL cannot tell. For an {@link #own} connection. */
+  final Set<String> unlocked(List<Row> rows) throws SQLException {
+    return getClass() == RowStatements.class
+        ? rows.stream().map(Row::id).collect(Collectors.toSet())
+        : table.unlocked(connection, rows);
   }
 
   /** Whether a statement gave up waiting for a locked row. */

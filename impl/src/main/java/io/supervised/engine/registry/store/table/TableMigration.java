@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -156,6 +157,13 @@ final class TableMigration {
       expected.put(found.getString(1), found.getString(2));
     });
     rows.sort(Comparator.comparing(Row::id)); // all nodes lock rows in the same order
-    return statements.apply(rows, expected);
+    // A statement that waits for one row keeps its other rows locked, so a locked row goes alone.
+    Set<String> free = statements.unlocked(rows);
+    boolean applied =
+        statements.apply(rows.stream().filter(row -> free.contains(row.id())).toList(), expected);
+    for (Row row : rows) {
+      applied &= free.contains(row.id()) || statements.apply(List.of(row), expected);
+    }
+    return applied;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.problem.Problem;
@@ -34,9 +35,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -66,6 +69,46 @@ class DatabaseLocksTest {
       anIdleTransactionEnds();
       aBorrowedSessionIsUnchanged(kind);
       aLaggingCopyIsRepaired();
+    }
+  }
+
+  /** A prepared transaction keeps its locks after its session has ended. */
+  @Test
+  void a_transaction_in_doubt_delays_the_indexing_but_no_write() throws Exception {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.MARIADB);
+        Connection own = server.source().getConnection()) {
+      source = server.source();
+      new ReleasedTable(source).write(Map.ofEntries(entry("a", 1), entry("b", 1), entry("c", 1)));
+      EntryIndexes.addColumns(own);
+      EntryTable table = new EntryTable(new Origin("shop", 64));
+      table.indexBy(key -> 0);
+      table.detectColumns(own);
+      List<String> ids = Stream.of("a", "b", "c").map(table::id).sorted().toList();
+      TableMigration migration = new TableMigration(
+          table, new TransactionRunner(() -> source, EntryTable.DEFINITION), Duration.ZERO);
+      try (Connection crashed = source.getConnection()) {
+        execute(crashed, "XA START 'doubt'");
+        execute(crashed, "UPDATE supervised_entry SET due_at = 1 WHERE id = '" + ids.get(2) + "'");
+        execute(crashed, "XA END 'doubt'");
+        execute(crashed, "XA PREPARE 'doubt'");
+      }
+      execute(own, "SET SESSION innodb_lock_wait_timeout = 100000");
+      own.setNetworkTimeout(Runnable::run, (int) SOON.toMillis());
+
+      // All writes queue behind this statement while it waits.
+      assertThatThrownBy(() -> EntryIndexes.create(own))
+          .isInstanceOfSatisfying(
+              SQLException.class,
+              failure ->
+                  assertThat(failure.getErrorCode()).as("lock wait timeout").isEqualTo(1205));
+      migration.runIfDue(() -> true);
+      assertThat(migration.isComplete()).isFalse();
+      assertThat(table.stale(own, ids)).containsOnlyKeys(ids.get(2));
+
+      execute(own, "XA ROLLBACK 'doubt'");
+      migration.runIfDue(() -> true);
+      assertThat(migration.isComplete()).isTrue();
+      assertThat(table.stale(own, ids)).isEmpty();
     }
   }
 
