@@ -1,5 +1,6 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
@@ -153,10 +154,23 @@ public record StoreRecovery(
 
     @Override
     public Optional<byte[]> purgedBy(String key, byte[] stored) {
-      return RegistryKey.isState(key) || map.mayContain(key)
+      return RegistryKey.isState(key)
           ? Optional.empty()
-          : TombstoneHorizon.hiding(
-              key, stored, horizon -> Optional.ofNullable(peek(horizon)), segmentOf);
+          : horizonHiding(key, stored).filter(horizon -> isPurgedFromGrid(key));
+    }
+
+    /** A hidden tombstone counts as purged, because a purge deletes its row first, and will not do that again. */
+    private boolean isPurgedFromGrid(String key) {
+      byte[] own = peek(key);
+      return own == null
+          ? !map.mayContain(key)
+          : EntryCodec.read(key, own).filter(ChildEntry::isPurgeable).isPresent()
+              && horizonHiding(key, own).isPresent();
+    }
+
+    private Optional<byte[]> horizonHiding(String key, byte[] entry) {
+      return TombstoneHorizon.hiding(
+          key, entry, horizon -> Optional.ofNullable(peek(horizon)), segmentOf);
     }
 
     /** Only a shared store takes one, and it has no replica journal. */

@@ -116,6 +116,7 @@ final class StoreSynchronizer {
     Consumer<EntryChange> queue =
         queue(backlog::awaitCatchUp).andThen(change -> status.repairing());
     backend.synchronize(all, queue);
+    backlog.awaitCatchUp(); // the read must see the tombstones that this has written back
     backend.read((key, stored) -> all.purgedBy(key, stored).ifPresent(newer -> {
       queue.accept(new EntryChange(key, newer, true));
       queue.accept(new EntryChange(RegistryKey.stateOf(key), newer, true));

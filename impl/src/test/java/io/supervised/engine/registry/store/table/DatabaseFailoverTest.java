@@ -8,13 +8,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
-import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.TableCopy;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
@@ -64,10 +68,6 @@ class DatabaseFailoverTest {
     KEPT.forEach(name -> add(a, name, 1));
     ENDED.forEach(a::terminateChild);
     await().atMost(SOON).until(() -> endedRows() == 0);
-    // A purge deletes the row first, and a repair writes back a tombstone that is still in memory.
-    await()
-        .atMost(SOON)
-        .until(() -> ENDED.stream().noneMatch(new ArchiveProbe(a).registry()::mayContain));
     FaultInjection.crash(b);
     await().atMost(SOON).until(() -> a.nodes().size() == 1);
     assertThat(log.with("SUPV04600")).isEmpty();
@@ -82,15 +82,50 @@ class DatabaseFailoverTest {
     assertThat(KEPT).allSatisfy(name -> assertThat(read(again, name)).isEqualTo(2));
   }
 
+  /** A purge writes the horizon, deletes the rows, and only then removes the tombstones from memory. */
+  @Test
+  void a_repair_during_a_purge_writes_back_only_the_tombstones_that_remain() throws SQLException {
+    Store store = store();
+    ClusterSupervisor node = nodes.start(
+        nodes.configuration().in(nodes.options().with(store)).named("a"),
+        StoredCounter.bean(Durability.EACH_CALL));
+    NodeWiring parts = DeliveryControl.node(node).orElseThrow().parts();
+    List<String> names = IntStream.iterate(0, number -> number + 1)
+        .mapToObj(number -> "c-" + number)
+        .filter(name -> parts.segments.homeOf(name) == 0)
+        .limit(3)
+        .toList();
+    add(node, names.get(0), 1);
+    TableCopy copy = new TableCopy(database.source());
+    for (String name : names) {
+      add(node, name, 1);
+      node.terminateChild(name);
+    }
+    Version last =
+        parts.registry.read(names.get(2), Consistency.IN_SYNC).orElseThrow().decided();
+    String horizon =
+        TombstoneHorizon.stateKey(TombstoneHorizon.RESIDENT_NAME, 0, parts.segments::homeOf);
+    parts.registry.put(horizon, new TombstoneHorizon(last).entry(last));
+    await().atMost(SOON).until(() -> parts.registry.mayContain(horizon));
+
+    copy.promote();
+    await().atMost(SOON).until(() -> !log.with("SUPV04601:").isEmpty());
+
+    assertThat(storedNames().filter(names::contains)).containsOnly(names.get(2));
+  }
+
   private static List<String> names(String prefix) {
     return IntStream.range(0, 12).mapToObj(number -> prefix + number).toList();
   }
 
   private long endedRows() {
+    return storedNames().filter(ENDED::contains).count();
+  }
+
+  private Stream<String> storedNames() {
     // a strict reader would rely on the table like a starting node, which makes the failover a loss
     return store().with(FailurePolicy.DEFAULT).open("reader").keySet().stream()
-        .filter(key -> ENDED.contains(RegistryKey.childOf(key)))
-        .count();
+        .map(RegistryKey::childOf);
   }
 
   private Store store() {
