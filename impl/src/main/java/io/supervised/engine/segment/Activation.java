@@ -500,7 +500,8 @@ public final class Activation {
     }
     aheadOfEntry = false;
     reportedEarly = false;
-    if (ending.work().inUnit()) {
+    if (ending.work().inUnit()
+        || (work.inUnit() && phase == Phase.STARTING && ending.cause() != null)) {
       work = ending.work();
     }
     boolean crashed = ending.exit().isCrash() && !context.node().isShuttingDown();

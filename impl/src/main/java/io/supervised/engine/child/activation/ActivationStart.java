@@ -1,6 +1,7 @@
 package io.supervised.engine.child.activation;
 
 import io.supervised.Durability;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
@@ -88,7 +89,10 @@ record ActivationStart(
       host.partFactories().forEach(feature -> feature.unattended(child.plan().name(), record));
       return PendingWork.of(record).notBefore(retry);
     } catch (RuntimeException | Error unknown) {
-      return new PendingWork(retry, 0, 0);
+      // The record may be in a unit of work, so no deletion may precede the next start.
+      boolean passes =
+          FailureReason.OUTAGE.hasCaused(unknown) && !FailureReason.LOST_ROW.hasCaused(unknown);
+      return new PendingWork(retry, 0, 0, passes);
     }
   }
 

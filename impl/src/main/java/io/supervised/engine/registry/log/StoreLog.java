@@ -221,7 +221,7 @@ public interface StoreLog extends BasicLogger {
       id = 4612,
       value =
           "Table supervised_entry cannot be indexed: %s. The node keeps trying, and until then each start loads all"
-              + " passivated children. A long transaction, such as a dump, delays the indexing until it ends."
+              + " passivated children. A long transaction, such as a dump, or one in doubt delays the indexing until it ends."
               + " If the nodes have no DDL rights, run the script that 'supervised schema DIALECT --upgrade' prints")
   void notMigrated(String reason);
 
@@ -257,4 +257,12 @@ public interface StoreLog extends BasicLogger {
       value = "The spill file in %s cannot be read: %s. The affected children are unavailable,"
           + " but the store has them. Check the disk, and restart this node")
   String notReadable(Path directory, String reason);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7605,
+      value =
+          "The state that child '%s' has left cannot be read: %s. The node deletes it once it can"
+              + " read it. Check the store")
+  void recordDeletedLater(String child, String reason);
 }

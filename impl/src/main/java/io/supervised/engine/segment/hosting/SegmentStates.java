@@ -2,12 +2,15 @@ package io.supervised.engine.segment.hosting;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.NewerStateException;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
@@ -16,12 +19,14 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.HolderReader;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.history.OperationIds;
+import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
@@ -41,6 +46,7 @@ import java.util.function.Consumer;
  * except for reads.
  */
 final class SegmentStates {
+  private static final Backoff REREAD = new Backoff(Backoff.OUTAGE.millis(), 30_000);
 
   final int segment;
   private final SegmentServices shared;
@@ -284,7 +290,7 @@ final class SegmentStates {
   void deleteMoved(String child, StoredSpec spec, Version version) {
     if (isStateless(spec)) {
       withRecordBefore(
-          version, child, record -> delete(child, spec, version, record, Ledger.EMPTY, true));
+          version, child, 1, record -> delete(child, spec, version, record, Ledger.EMPTY, true));
     } else {
       delete(child, spec, version, Snapshot.NONE, Ledger.EMPTY, true);
     }
@@ -301,7 +307,7 @@ final class SegmentStates {
     if (known != null) {
       return () -> delete(child, spec, version, known, Ledger.remainderOf(known), mayHavePages);
     }
-    return () -> withRecordBefore(version, child, record -> {
+    return () -> withRecordBefore(version, child, 1, record -> {
       shared.children.deliveries().dropped(child, PendingWork.of(record).messages());
       if (Ledger.losesReminders(record)) {
         LedgerLog.LOG.remindersDeleted(child);
@@ -310,18 +316,52 @@ final class SegmentStates {
     });
   }
 
-  /** A later record is that of the next child of the name. */
-  private void withRecordBefore(Version version, String child, Consumer<Snapshot> action) {
+  /**
+   * Repeats a read that fails, for as long as this node holds the segment. The record stays meanwhile, so that the next
+   * child of the name inherits its receipts. A later record is that child's.
+   */
+  private void withRecordBefore(
+      Version version, String child, int attempt, Consumer<Snapshot> action) {
     shared.threads.read(
-        () -> read(child)
-            .filter(entry -> entry.written().compareTo(version) < 0)
-            .map(entry -> entry.stateOf(entry.desired().startId()))
-            .orElse(Snapshot.NONE),
-        record -> shared.threads.execute(() -> action.accept(record)),
-        failed -> {
-          LedgerLog.LOG.outboxUnknown(child, failed);
-          shared.threads.execute(() -> action.accept(Snapshot.NONE));
-        });
+        () -> readUnlessDamaged(child),
+        found -> shared.threads.execute(() -> {
+          if (found.filter(entry -> entry.written().compareTo(version) >= 0).isPresent()) {
+            removePages(child, version, true);
+          } else {
+            action.accept(
+                found.map(entry -> entry.stateOf(entry.desired().startId())).orElse(Snapshot.NONE));
+          }
+        }),
+        failed -> shared.threads.execute(() -> {
+          if (shared
+              .state
+              .get()
+              .heldSegments()
+              .grant(segment)
+              .equals(Optional.of(version.grant()))) {
+            if (attempt == 1) {
+              StoreLog.LOG.recordDeletedLater(child, Thrown.text(failed));
+            }
+            shared.threads.after(
+                REREAD.after(attempt), () -> withRecordBefore(version, child, attempt + 1, action));
+          }
+        }));
+  }
+
+  /** No repetition could decode a damaged record, and only its deletion makes the name usable again. */
+  private Optional<ChildEntry> readUnlessDamaged(String child) {
+    String key = stateKey(child);
+    return pendingWrites
+        .inFlight(child)
+        .or(() -> shared.registry.readFrame(key, Consistency.ACKNOWLEDGED).flatMap(frame -> {
+          try {
+            return Optional.of(
+                EntryCodec.read(key, frame).orElseThrow(NewerStateException::unknownFormat));
+          } catch (RuntimeException damaged) {
+            LedgerLog.LOG.outboxUnknown(child, damaged);
+            return Optional.empty();
+          }
+        }));
   }
 
   private void delete(

@@ -61,7 +61,7 @@ public final class QueryCluster implements AutoCloseable {
     return this;
   }
 
-  static QueryCluster strict(String name, DataSource database) {
+  public static QueryCluster strict(String name, DataSource database) {
     return new QueryCluster(
         name,
         options -> options.with(

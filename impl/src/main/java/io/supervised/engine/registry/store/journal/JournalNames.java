@@ -83,8 +83,8 @@ public final class JournalNames {
     try {
       Instant touched = Files.getLastModifiedTime(journal).toInstant();
       return touched.isBefore(clock.instant().minus(IDLE_TIMEOUT));
-    } catch (IOException gone) {
-      return true;
+    } catch (IOException unknown) {
+      return false; // a running node may be appending to it
     }
   }
 }
