@@ -101,7 +101,7 @@ class UnitGoldenTest {
     return List.of(text(label).split("\\|", -1));
   }
 
-  /** Commit c93d7a38 has introduced this receipt. */
+  /** Commit a3ee446d has introduced this receipt. */
   @Test
   void the_checksum_of_a_key_has_its_stored_id_and_value() {
     assertThat(LockedRecord.idOfChecksum("a3b3835a-0cc2-6f63-74ea-4e9944893565"))
