@@ -176,7 +176,7 @@ public class ScopedSupervisor implements Supervisor {
     String full = scope.full(name);
     ChildOperations operations = operationsInUnit("The termination of child '" + full + "'");
     // A rollback undoes the child's own termination, and that of a unit of work.
-    return OutsideEffects.isCallOf(full) || UnitScope.current() != null
+    return (OutsideEffects.isCallOf(full) || UnitScope.current() != null)
         ? operations.terminate(full)
         : recorded(() -> operations.terminate(full), existed -> existed);
   }

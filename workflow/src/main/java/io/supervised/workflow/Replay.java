@@ -530,7 +530,7 @@ final class Replay implements Steps {
 
   /** A class without type parameters declares the types of its parts, which the codec has checked. */
   private static boolean mayExplain(Object value, ClassCastException cast) {
-    return value.getClass().getTypeParameters().length > 0 || value instanceof Object[]
+    return (value.getClass().getTypeParameters().length > 0 || value instanceof Object[])
         ? mayContainSource(value, cast)
         : MessageParser.sourceOf(cast).equals(Optional.of(value.getClass().getName()));
   }

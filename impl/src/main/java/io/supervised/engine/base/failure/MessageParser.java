@@ -60,7 +60,7 @@ public final class MessageParser {
 
   /** Whether the conflict with which a node has refused a start stands for a lack of memory. */
   public static boolean isEarlierMemoryRefusal(String conflict) {
-    return conflict.startsWith("SUPV03330: ");
+    return conflict.startsWith("SUPV03330");
   }
 
   // ---- the JDK
