@@ -107,7 +107,7 @@ final class ContainerInstances<T> implements InstanceFactory {
       }
 
       @Override
-      public boolean mayChangeByCalling(Class<?> called, Method method) {
+      public boolean mayChangeByCalling(Class<?> called, Method method, boolean readOnly) {
         ApplicationCode code =
             container.createInstance().select(ApplicationCode.class).get();
         return code.mayChange(new OutsideEffects.Callee(called, method));

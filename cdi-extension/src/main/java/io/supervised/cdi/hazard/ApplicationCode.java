@@ -58,24 +58,25 @@ public class ApplicationCode {
         });
   }
 
-  /** False if the method of a child is declared as read-only, or its code changes nothing. */
+  /** False if the code of a child's method changes nothing. A read-only one counts only if a change is visible. */
   public boolean mayChange(Callee callee) {
     return changing.computeIfAbsent(
         callee,
-        first -> !CallMode.of(callee.type(), callee.method()).readOnly()
-            && inspect(callee.method(), graph -> {
-              List<Method> bodies = Stream.concat(
-                      Stream.of(callee.type()),
-                      beans().stream().filter(callee.type()::isAssignableFrom))
-                  .flatMap(bean -> graph.find(bean, CallGraph.signature(callee.method())).stream())
-                  .filter(body -> !Modifier.isAbstract(body.getModifiers()))
-                  .map(Method.class::cast)
-                  .distinct()
-                  .toList();
-              return bodies.isEmpty()
-                  || bodies.stream()
-                      .anyMatch(body -> new EffectFinder(graph, body, Set.of()).changesChild());
-            }));
+        first -> inspect(callee.method(), graph -> {
+          List<Method> bodies = Stream.concat(
+                  Stream.of(callee.type()),
+                  beans().stream().filter(callee.type()::isAssignableFrom))
+              .flatMap(bean -> graph.find(bean, CallGraph.signature(callee.method())).stream())
+              .filter(body -> !Modifier.isAbstract(body.getModifiers()))
+              .map(Method.class::cast)
+              .distinct()
+              .toList();
+          Stream<EffectFinder> code =
+              bodies.stream().map(body -> new EffectFinder(graph, body, Set.of()));
+          return CallMode.of(callee.type(), callee.method()).readOnly()
+              ? code.anyMatch(EffectFinder::changesKeptField)
+              : (bodies.isEmpty() || code.anyMatch(EffectFinder::mayChangeChild));
+        }));
   }
 
   /** The hazard of a unit that gets a parallel stream as a parameter, counted from 1, if it calls entities in it. */

@@ -1,5 +1,6 @@
 package io.supervised.cdi.hazard;
 
+import io.supervised.Keep;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.hazard.MethodEffects.Action;
 import io.supervised.cdi.hazard.MethodEffects.Effect;
@@ -196,13 +197,26 @@ final class EffectFinder {
     return new MethodEffects(effects, followed, classes, graph.hasCode(method));
   }
 
+  /** Whether the method, or that of a child which it calls, visibly changes a kept field. */
+  boolean changesKeptField() {
+    Stream<Object> assigned = sites.stream()
+        .filter(site -> site.step().kind() == Kind.WRITE && site.in() instanceof Method)
+        .flatMap(site -> CallGraph.fieldOf(site.in(), site.step()).stream());
+    return Stream.concat(assigned, changedSources())
+        .anyMatch(each -> each instanceof Field field && field.isAnnotationPresent(Keep.class));
+  }
+
+  private Stream<Object> changedSources() {
+    return find().bySource().entrySet().stream()
+        .filter(source ->
+            source.getValue().stream().anyMatch(effect -> effect.action() != Action.ADVANCE))
+        .map(Map.Entry::getKey);
+  }
+
   /** Whether the method of a child can change that child or another one. */
-  boolean changesChild() {
-    MethodEffects found = find();
-    return !found.complete()
-        || found.bySource().values().stream()
-            .flatMap(Set::stream)
-            .anyMatch(effect -> effect.action() != Action.ADVANCE)
+  boolean mayChangeChild() {
+    return !graph.hasCode(method)
+        || changedSources().findAny().isPresent()
         || sites.stream()
             .anyMatch(site -> (site.step().kind() == Kind.WRITE && site.in() instanceof Method)
                 || (graph.usesLibrary(site) && !isHarmless(site)));

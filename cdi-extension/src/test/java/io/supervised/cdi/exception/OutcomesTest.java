@@ -56,6 +56,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -162,6 +163,7 @@ class OutcomesTest {
         true, 1, (order, id) -> order.wallets.child(id).withIdempotencyKey(id).run(Wallet::debit)),
     ONE_WAY_CALL(true, 1, (order, id) -> order.wallets.child(id).cast(Wallet::debit)),
     INDIRECT_CALL(true, 1, (order, id) -> stock(order.node).charge(id)),
+    READ_ONLY_FACADE(true, 1, (order, id) -> stock(order.node).forward(id)),
     UNIT(true, 1, (order, id) -> order.payments.debit(id)),
     CAUGHT_PARTIAL_CALL(
         true,
@@ -253,6 +255,11 @@ class OutcomesTest {
       stock(node).changes();
     }
 
+    @ReadOnly
+    void forward(String id) {
+      charge(id);
+    }
+
     void charge(String id) {
       node.entities(Wallet.class).get(id).debit();
     }
@@ -315,6 +322,15 @@ class OutcomesTest {
       placed = true;
       before.action.accept(this, self.id());
       failure.call.accept(node);
+    }
+
+    void placeAndWrap(Before before) throws InterruptedException, ExecutionException {
+      before.action.accept(this, self.id());
+      node.entities(Stock.class)
+          .child("tea")
+          .runAsync(it -> it.fail(Failure.OVERLOADED))
+          .toCompletableFuture()
+          .get();
     }
 
     void debitAndMiss(String id) {
@@ -464,6 +480,15 @@ class OutcomesTest {
     await().pollDelay(Duration.ZERO).atMost(SOON).until(() -> debits(id) == before.debits);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "CALL"})
+  void the_exception_of_a_future_hides_no_effect(Before before) {
+    assertThat(catchThrowable(() -> order(nodes().get(0), newId()).proxy().placeAndWrap(before)))
+        .isInstanceOf(ExecutionException.class)
+        .hasCauseExactlyInstanceOf(
+            before.effect ? OutcomeUnknownException.class : OverloadedException.class);
+  }
+
   @Test
   void a_unit_of_work_is_refused_as_a_whole() {
     assertDebits(0, id -> order(nodes().get(0), id).runAsync(Order::placeInUnit));
@@ -526,6 +551,8 @@ class OutcomesTest {
         .send(newId(), new Place(Before.CALL, Failure.GIVEN_UP, false));
     order(nodes().get(0), reminded).proxy().remind(new Place(Before.CALL, Failure.GIVEN_UP, true));
     assertThat(undelivered(sender)).isInstanceOf(GivenUpException.class);
+    assertThat(undelivered(sender).getSuppressed())
+        .hasAtLeastOneElementOfType(OutcomeUnknownException.class);
     assertThat(undelivered(reminded)).hasMessageContaining("SUPV01620");
   }
 

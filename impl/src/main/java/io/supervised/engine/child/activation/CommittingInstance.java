@@ -166,8 +166,10 @@ final class CommittingInstance implements DeliveryContext {
   @Override
   public boolean mayChange(OutsideEffects.Callee callee) {
     try {
-      return !CallMode.of(callee.type(), callee.method()).readOnly()
-          && current.mayChangeByCalling(callee.type(), callee.method());
+      return current.mayChangeByCalling(
+          callee.type(),
+          callee.method(),
+          CallMode.of(callee.type(), callee.method()).readOnly());
     } catch (RuntimeException | LinkageError unknown) { // the instance or its container has ended
       ChildLog.LOG.debugf(unknown, "a call of %s counts as a change", callee.method());
       return true;

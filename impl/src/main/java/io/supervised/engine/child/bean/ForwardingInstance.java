@@ -33,8 +33,8 @@ public interface ForwardingInstance extends Instance {
   }
 
   @Override
-  default boolean mayChangeByCalling(Class<?> type, Method method) {
-    return instance().mayChangeByCalling(type, method);
+  default boolean mayChangeByCalling(Class<?> type, Method method, boolean readOnly) {
+    return instance().mayChangeByCalling(type, method, readOnly);
   }
 
   @Override

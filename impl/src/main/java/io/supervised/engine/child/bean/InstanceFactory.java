@@ -29,8 +29,8 @@ public interface InstanceFactory {
     }
 
     /** False if the code of this method of another child is known to change nothing. */
-    default boolean mayChangeByCalling(Class<?> type, Method method) {
-      return true;
+    default boolean mayChangeByCalling(Class<?> type, Method method, boolean readOnly) {
+      return !readOnly;
     }
 
     /** Destroys the instance and the objects that were created for it; called once. */

@@ -125,7 +125,7 @@ public final class CallCommit {
         result = tracked(body);
       } catch (InvocationTargetException thrown) {
         fail(thrown.getTargetException());
-        throw Refusals.deniesEffect(thrown.getTargetException())
+        throw Refusals.within(thrown.getTargetException()).isPresent()
             ? new InvocationTargetException(forCaller(thrown.getTargetException()))
             : thrown;
       } catch (RuntimeException | Error thrown) {
@@ -380,15 +380,20 @@ public final class CallCommit {
 
   /** What the caller gets for the failure of a call that has been committed or rolled back. */
   private Throwable forCaller(Throwable thrown) {
-    if (mode.unit() || !Refusals.deniesEffect(thrown)) {
+    Throwable refusal = mode.unit() ? null : Refusals.within(thrown).orElse(null);
+    if (refusal == null) {
       return thrown;
-    } else if (receipt != null && receipt.isDelivery() && !DeliveryRules.isTransient(thrown)) {
-      return thrown; // the sender counts it like any other exception of the handler
     }
     boolean hadEffect = mayHaveKeptChange()
-        || (!mode.readOnly() && OutsideEffects.isUnobserved(Futures.unwrap(thrown)))
+        || (!mode.readOnly() && OutsideEffects.isUnobserved(refusal))
         || (effects != null && effects.exist(child::mayChange));
-    return hadEffect ? Refusals.afterEffect(child.childName(), thrown) : thrown;
+    if (!hadEffect) {
+      return thrown;
+    }
+    // The sender of a message counts a lasting refusal like any other exception of the handler.
+    return receipt != null && receipt.isDelivery() && !DeliveryRules.isTransient(thrown)
+        ? Refusals.marked(child.childName(), thrown)
+        : Refusals.afterEffect(child.childName(), thrown);
   }
 
   private boolean mayHaveKeptChange() {

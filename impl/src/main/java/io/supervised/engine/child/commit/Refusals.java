@@ -11,10 +11,14 @@ import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.child.log.ChildLog;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /** Keeps an exception that says "no effect" from passing for the outcome of a method that has had one. */
@@ -48,17 +52,34 @@ public final class Refusals {
    * suppressed exception, so that a calling child counts the effect even if it catches the refusal.
    */
   public static Throwable afterEffect(String child, Throwable thrown) {
-    if (!deniesEffect(thrown)) {
-      return thrown;
+    Throwable refusal =
+        thrown instanceof ExecutionException ? thrown.getCause() : Futures.unwrap(thrown);
+    if (refusal == null || !ADVISING_RETRY.contains(refusal.getClass())) {
+      return marked(child, thrown);
     }
-    Throwable refusal = Futures.unwrap(thrown);
-    Throwable partial = ChildLog.LOG.executedInPart(child, refusal.getClass().getSimpleName());
-    if (!ADVISING_RETRY.contains(refusal.getClass())) {
-      refusal.addSuppressed(partial);
-      return thrown;
+    Throwable partial = inPart(child, refusal).initCause(refusal);
+    if (thrown instanceof ExecutionException) {
+      return new ExecutionException(partial);
     }
-    partial.initCause(refusal);
     return thrown instanceof CompletionException ? new CompletionException(partial) : partial;
+  }
+
+  /** Adds that suppressed exception to the refusal within a failure, and returns the failure. */
+  static Throwable marked(String child, Throwable thrown) {
+    within(thrown).ifPresent(refusal -> refusal.addSuppressed(inPart(child, refusal)));
+    return thrown;
+  }
+
+  /** The refusal that a caller would find by unwrapping a failure. */
+  static Optional<Throwable> within(Throwable failure) {
+    return FailureReason.withCauses(failure)
+        .filter(SupervisedException.class::isInstance)
+        .findFirst()
+        .filter(Refusals::deniesEffect);
+  }
+
+  private static Throwable inPart(String child, Throwable refusal) {
+    return ChildLog.LOG.executedInPart(child, refusal.getClass().getSimpleName());
   }
 
   /** The refusal that has caused an unknown outcome, which tells whether waiting can help; otherwise the failure. */
