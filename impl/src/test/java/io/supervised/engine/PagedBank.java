@@ -244,7 +244,11 @@ final class PagedBank implements AutoCloseable {
     await().atMost(SOON).until(() -> account("receipts").add(0) == SENDERS);
     account("payer").add(0);
     var unused = callers.submit(() -> {
-      account("payer").payAll();
+      // A unit that has the key itself makes no call after its method, when the payees may be gone.
+      node.entities(Account.class)
+          .child("payer")
+          .withIdempotencyKey("payment")
+          .run(Account::payAll);
       return null;
     });
     await().atMost(SOON).until(voted::isDone);
