@@ -11,6 +11,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -64,6 +65,10 @@ class OptimisticReadsTest {
     int add(int amount) {
       value += amount;
       return value;
+    }
+
+    void close() {
+      cells.delete(self.id());
     }
 
     int read(String id) {
@@ -172,6 +177,20 @@ class OptimisticReadsTest {
   void a_refused_creation_after_a_lookup_is_the_outcome() {
     assertThatThrownBy(() -> answers(this::read, () -> {}, any -> cell.read("invalid")))
         .hasMessage("invalid");
+  }
+
+  @Test
+  void an_entity_that_the_unit_deletes_exists_until_the_commit() {
+    units.run(() -> cell.add(1));
+
+    assertThat(answers(this::read, () -> {}, any -> {
+          cell.close();
+          assertThat(ACTIVE.get(id).life().record()).isEqualTo(EntityRecord.RETAINED);
+          elsewhere(() -> assertThat(cells.ifExists(id)).isPresent());
+        }))
+        .containsExactly(1);
+
+    assertThat(cells.ifExists(id)).isEmpty();
   }
 
   @Test

@@ -81,12 +81,17 @@ public final class EntityLife {
       return EntityRecord.RETAINED;
     } else if (creation.isPending()) {
       return EntityRecord.NONE;
-    } else if (!keeper.isLoaded()
-        || !creation.isReplicated()
-        || (child.isTerminating() && Ledger.isTerminating(keeper.checkpoint()))) {
+    } else if (!keeper.isLoaded() || !creation.isReplicated() || hasCommittedTermination(keeper)) {
       return EntityRecord.UNKNOWN;
     }
     return !used && hasNoWork() ? EntityRecord.IDLE : EntityRecord.RETAINED;
+  }
+
+  /** A termination under the lock of a unit of work can still be rolled back, and that unit may be the one that asks. */
+  private boolean hasCommittedTermination(StateKeeper keeper) {
+    return child.isTerminating()
+        && Ledger.isTerminating(keeper.checkpoint())
+        && !commits.isLocked();
   }
 
   /** False if the record has been read, and has neither an intent nor a decision of a unit of work. */
