@@ -221,7 +221,7 @@ public class ScopedSupervisor implements Supervisor {
     Supplier<String> effect = () -> "t" + description.substring(1);
     AccessGuard.check(effect);
     UnitScope.exclude(effect);
-    OutsideEffects.recordChange();
+    OutsideEffects.recordUnkeyedOperation();
     return operationsInUnit(description);
   }
 

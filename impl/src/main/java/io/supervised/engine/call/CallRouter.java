@@ -137,7 +137,7 @@ public record CallRouter(
       attempt.ended(failure);
       recordCompletion(timer, child, method, failure);
       if (failure == null || failure instanceof OutcomeUnknownException) {
-        recordEffect(request, type, method);
+        attempt.mayHaveRun(() -> sender.hasKey(request));
       }
     }
   }
@@ -151,16 +151,6 @@ public record CallRouter(
 
   private boolean defersCommit() {
     return sender.filters().stream().anyMatch(OutgoingFilter::defersCommit);
-  }
-
-  private void recordEffect(OutgoingCall request, Class<?> type, Method method) {
-    OutsideEffects effects = OutsideEffects.afterSavepoint();
-    if (effects != null
-        && !LocalCallContext.isInternal(request.child())
-        && !sender.hasKey(request)
-        && !defersCommit()) {
-      effects.recordCall(new OutsideEffects.Callee(type, method));
-    }
   }
 
   private void recordCompletion(
@@ -195,7 +185,7 @@ public record CallRouter(
     PendingCall call;
     try {
       call = sender.start(request, false);
-      recordEffect(request, type, method);
+      attempt.mayHaveRun(() -> sender.hasKey(request));
     } catch (RuntimeException refused) {
       attempt.ended(refused);
       recordCompletion(timer, child, method, refused);
@@ -228,8 +218,7 @@ public record CallRouter(
     String child = request.child();
     boolean unlimited = request.within() == null && request.plan().deadline() == null;
     PendingCall call = sender.start(request, unlimited);
-    var unusedAttempt = begin(request, type, method);
-    recordEffect(request, type, method);
+    begin(request, type, method).mayHaveRun(() -> sender.hasKey(request));
     var unused = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }
 

@@ -24,10 +24,6 @@ public final class CallTransactions {
   private boolean reentered;
   private boolean anyCommitted;
 
-  /** Null before the first savepoint. */
-  @Nullable
-  OutsideEffects effects;
-
   /** The write of the open transaction to the state row, until its outcome is read. */
   private TransactionalWriter.@Nullable RowWrite prepared;
 
@@ -119,13 +115,8 @@ public final class CallTransactions {
 
   /** Takes a snapshot only if the call may have changed the state, as for {@link #begin}. */
   public Savepoint savepoint(boolean midCall) {
-    effects = call.effects();
     return new Savepoint(
-        child,
-        call,
-        this,
-        effects,
-        midCall ? untracked(this::presentState) : keeper().checkpoint());
+        child, call, this, midCall ? untracked(this::presentState) : keeper().checkpoint());
   }
 
   /** Not a checkpoint: a crash must not keep half of a call. */

@@ -2,12 +2,14 @@ package io.supervised.engine.child.commit;
 
 import io.supervised.engine.child.bean.ObservedInstance;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * refusal} from being the outcome of the call. A {@link Savepoint} asks only for those that a repetition would have
  * again, because they lack an idempotency key.
  *
- * <p>A call has this record only once it needs it. Thread-safe, but the part for savepoints is used in the child's turn.
+ * <p>A call has this record only once it needs it. Thread-safe.
  */
 public final class OutsideEffects {
 
@@ -27,16 +29,18 @@ public final class OutsideEffects {
   private static final Set<Throwable> UNOBSERVED =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  /** How many calls of each method have not been refused. */
-  private final Map<Callee, Integer> unrefused = new HashMap<>();
+  /** The attempts by their method. Null stands for all operations that are no call. */
+  private final Map<@Nullable Callee, Tally> attempts = new HashMap<>();
 
-  private int operations;
+  /** The number of savepoints that the call has taken. */
+  private volatile int savepoints;
 
-  /** The number of the last call without a key of each method. */
-  private final Map<Callee, Long> calls = new HashMap<>();
+  private static final class Tally {
+    int unrefused;
 
-  private long lastChange;
-  private long count;
+    /** The last savepoint before an effect without a key, or 0. */
+    int unkeyedAfter;
+  }
 
   /** A method, and the type through which it was called. */
   public record Callee(Class<?> type, Method method) {}
@@ -77,6 +81,14 @@ public final class OutsideEffects {
     var unused = beginOperation();
   }
 
+  /** Records that a repetition would make an operation again. */
+  public static void recordUnkeyedOperation() {
+    OutsideEffects effects = current();
+    if (effects != null) {
+      effects.addUnkeyed(null);
+    }
+  }
+
   private static Attempt unrecorded() {
     return CallCommit.running() == null ? Attempt.OUTSIDE_CALLS : Attempt.IGNORED;
   }
@@ -87,11 +99,15 @@ public final class OutsideEffects {
   }
 
   private synchronized void add(@Nullable Callee callee, int number) {
-    if (callee == null) {
-      operations += number;
-    } else if (unrefused.merge(callee, number, Integer::sum) == 0) {
-      unrefused.remove(callee);
-    }
+    tallyOf(callee).unrefused += number;
+  }
+
+  private synchronized void addUnkeyed(@Nullable Callee callee) {
+    tallyOf(callee).unkeyedAfter = savepoints;
+  }
+
+  private Tally tallyOf(@Nullable Callee callee) {
+    return attempts.computeIfAbsent(callee, first -> new Tally());
   }
 
   /** A call or operation that has begun. Any thread may report its end, once. */
@@ -110,6 +126,13 @@ public final class OutsideEffects {
         if (!observed && !(failure instanceof ObservedInstance.Repetition)) {
           UNOBSERVED.add(failure);
         }
+      }
+    }
+
+    /** Reports that the call has run or may still run, which a repetition would do again unless it has a key. */
+    public void mayHaveRun(BooleanSupplier hasKey) {
+      if (effects != null && effects.savepoints > 0 && !hasKey.getAsBoolean()) {
+        effects.addUnkeyed(callee);
       }
     }
 
@@ -137,44 +160,28 @@ public final class OutsideEffects {
   }
 
   boolean exist(Predicate<Callee> mayChange) {
-    List<Callee> called;
+    return anyMatch(tally -> tally.unrefused > 0, mayChange);
+  }
+
+  /** Returns the number of a new savepoint. */
+  synchronized int nextSavepoint() {
+    return ++savepoints;
+  }
+
+  boolean existUnkeyedAfter(int savepoint, Predicate<Callee> mayChange) {
+    return anyMatch(tally -> tally.unkeyedAfter >= savepoint, mayChange);
+  }
+
+  /** Inspects the code of the callees outside the lock. */
+  private boolean anyMatch(Predicate<Tally> counts, Predicate<Callee> mayChange) {
+    List<@Nullable Callee> called = new ArrayList<>();
     synchronized (this) {
-      if (operations > 0) {
-        return true;
-      }
-      called = List.copyOf(unrefused.keySet());
+      attempts.forEach((callee, tally) -> {
+        if (counts.test(tally)) {
+          called.add(callee);
+        }
+      });
     }
-    return called.stream().anyMatch(mayChange);
-  }
-
-  // ---- for savepoints
-
-  /** Those of the call on this thread; null unless it has a savepoint. */
-  public static @Nullable OutsideEffects afterSavepoint() {
-    CallTransactions call = CallTransactions.current();
-    return call == null ? null : call.effects;
-  }
-
-  /** Records a call without a key that has run, or may still run. */
-  public void recordCall(Callee callee) {
-    calls.put(callee, ++count);
-  }
-
-  /** Records a change without a key that is no call, if the call on this thread has a savepoint. */
-  public static void recordChange() {
-    OutsideEffects effects = afterSavepoint();
-    if (effects != null) {
-      effects.lastChange = ++effects.count;
-    }
-  }
-
-  long count() {
-    return count;
-  }
-
-  boolean existAfter(long earlierCount, Predicate<Callee> mayChange) {
-    return lastChange > earlierCount
-        || calls.entrySet().stream()
-            .anyMatch(call -> call.getValue() > earlierCount && mayChange.test(call.getKey()));
+    return called.stream().anyMatch(callee -> callee == null || mayChange.test(callee));
   }
 }

@@ -12,7 +12,7 @@ public final class Savepoint {
   private final CallCommit call;
   private final CallTransactions transactions;
   private final OutsideEffects effects;
-  private final long earlierEffects;
+  private final int number;
   private final @Nullable Snapshot state;
   private final @Nullable Snapshot committed;
   private final int events;
@@ -24,13 +24,12 @@ public final class Savepoint {
       CommitContext child,
       CallCommit call,
       CallTransactions transactions,
-      OutsideEffects effects,
       @Nullable Snapshot state) {
     this.child = child;
     this.call = call;
     this.transactions = transactions;
-    this.effects = effects;
-    this.earlierEffects = effects.count();
+    this.effects = call.effects();
+    this.number = effects.nextSavepoint();
     this.state = state;
     this.committed = transactions.lastCommitted();
     this.events = call.events().size();
@@ -48,7 +47,7 @@ public final class Savepoint {
 
   /** Whether the call has had {@link OutsideEffects} since; {@code mayChange} tells which methods count. */
   public boolean hasOutsideEffects(Predicate<OutsideEffects.Callee> mayChange) {
-    return effects.existAfter(earlierEffects, mayChange);
+    return effects.existUnkeyedAfter(number, mayChange);
   }
 
   /**

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a reader without a lock whether the state of one activation has changed, or is about to. It compares states
- * only after somebody has asked, so other children do not pay for it. Thread-safe.
+ * only after a reader has asked, so other children do not pay for it. Thread-safe.
  */
 public final class StateRevisions {
 

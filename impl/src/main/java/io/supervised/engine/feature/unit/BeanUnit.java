@@ -60,7 +60,7 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
       OutsideEffects.recordOperation();
     }
     if (scope.footprint().hasChangesWithoutKey()) {
-      OutsideEffects.recordChange();
+      OutsideEffects.recordUnkeyedOperation();
     }
     if (verdict == Verdict.UNDECIDED) {
       throw UnitLog.LOG.undecided(scope.id().coordinator());
