@@ -3,6 +3,7 @@ package io.supervised.cdi.hazard;
 import io.supervised.Supervisor;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.transaction.UnitBeans;
+import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.child.bean.EntityType;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.interceptor.Interceptor;
@@ -94,16 +95,16 @@ public final class CodeInspection {
               .unlessAccepted(HazardLog.LOG.commitsAfterTimeout(CallGraph.describe(unit)), unit)
               .forEach(hazards::add);
         }
-        for (Site start : new ThreadStarts(graph, unit, classes, entities).inUnit()) {
-          String operation = CallGraph.ownerOf(start).getSimpleName() + "." + start.name() + "()";
-          graph
-              .unlessAccepted(
-                  HazardLog.LOG.startsThreads(
-                      CallGraph.describe(unit), operation, CallGraph.describe(start.in())),
-                  unit,
-                  start.in())
-              .forEach(hazards::add);
-          forking.add(unit);
+        for (Executable code : withReceivedLambdas(unit, receivers)) {
+          for (Site start : new ThreadStarts(graph, code, classes, entities).inUnit()) {
+            graph
+                .unlessAccepted(describeStart(unit, start), unit, code, start.in())
+                .forEach(hazards::add);
+            // The other callers of a unit must not pay for the lambda of one.
+            if (code.equals(unit)) {
+              forking.add(unit);
+            }
+          }
         }
       }
       for (Executable run : graph.find(bean, WORKFLOW_METHOD).stream().toList()) {
@@ -132,6 +133,24 @@ public final class CodeInspection {
       }
     }
     return new Findings(List.copyOf(hazards), forking);
+  }
+
+  private static List<Executable> withReceivedLambdas(Method unit, ReceiverTracer receivers) {
+    ValueFlow flow = receivers.flow();
+    return Stream.concat(
+            Stream.of(unit),
+            flow.callersOf(unit).stream()
+                .flatMap(call -> ValueFlow.operandsFrom(call, 1))
+                .filter(argument -> argument.is(MemberUse.Kind.LAMBDA))
+                .flatMap(flow::producer)
+                .flatMap(receivers.graph()::calleesOf))
+        .toList();
+  }
+
+  private static String describeStart(Method unit, Site start) {
+    String operation = CallGraph.ownerOf(start).getSimpleName() + "." + start.name() + "()";
+    return HazardLog.LOG.startsThreads(
+        CallGraph.describe(unit), operation, CallGraph.describe(start.in()));
   }
 
   private static boolean hasFaultTolerance(Class<?> bean, Method method, String annotation) {

@@ -112,11 +112,22 @@ final class EffectFinder {
     Stream.concat(reached.stream(), setUp.stream())
         .flatMap(graph::createdBy)
         .forEach(receivers::add);
+    boolean invokesLambda = functions.stream().distinct().anyMatch(EffectFinder::isFunctional);
     setUp.stream()
-        .filter(site ->
-            site.step().kind() == Kind.LAMBDA && !functions.isEmpty() && !graph.usesLibrary(site))
+        .filter(
+            site -> site.step().kind() == Kind.LAMBDA && invokesLambda && !graph.usesLibrary(site))
         .forEach(lambdas::add);
     return receivers.size() + lambdas.size() > known;
+  }
+
+  private static boolean isFunctional(Class<?> type) {
+    return type.isAnnotationPresent(FunctionalInterface.class)
+        || Stream.of(type.getMethods())
+                .filter(each -> Modifier.isAbstract(each.getModifiers()))
+                .map(Method::getName)
+                .distinct()
+                .count()
+            == 1;
   }
 
   private boolean provides(Class<?> bean, Class<?> function) {
@@ -320,7 +331,10 @@ final class EffectFinder {
       Optional<Field> field = CallGraph.fieldOf(value.in(), value.step())
           .filter(each -> !ObjectKinds.isValue(each.getType()));
       field.ifPresent(each -> record(each, effect));
-      return field.isEmpty() ? Stream.empty() : Stream.concat(same, trace(producer, 0, null));
+      Stream<Trace> added = trace.element() ? ingredientsOf(trace) : Stream.empty();
+      return field.isEmpty()
+          ? Stream.empty()
+          : Stream.concat(Stream.concat(same, added), trace(producer, 0, null));
     }
     boolean ofLibrary = producer != null && graph.usesLibrary(producer);
     if (producer != null
@@ -338,8 +352,12 @@ final class EffectFinder {
             || (producer != null
                 && ofLibrary
                 && !COPIES.matcher(producer.name()).matches())
-        ? Stream.concat(same, flow.ingredients(value).map(part -> new Trace(part, effect, true)))
+        ? Stream.concat(same, ingredientsOf(trace))
         : same;
+  }
+
+  private Stream<Trace> ingredientsOf(Trace trace) {
+    return flow.ingredients(trace.value()).map(part -> new Trace(part, trace.effect(), true));
   }
 
   /** Whether a site reads a field of an object that the code has created, directly or with a getter. */

@@ -26,7 +26,7 @@ final class ValueFlow {
   private final Map<String, List<Site>> returns;
 
   /** The calls of libraries and interfaces, by the origins of their receivers. Null until it is needed. */
-  private @Nullable Map<Value, List<Site>> byReceiver;
+  private @Nullable Map<Object, List<Site>> byReceiver;
 
   /** A parameter of a method, or the result of one of its instructions. */
   record Value(Executable in, Step step) {
@@ -165,19 +165,28 @@ final class ValueFlow {
   }
 
   private Stream<Site> callsOn(Value receiver) {
-    Map<Value, List<Site>> index = byReceiver;
+    Map<Object, List<Site>> index = byReceiver;
     if (index == null) {
       index = new HashMap<>();
       for (Site site : sites) {
         boolean passesValue = site.operands() > 1 || site.step().kind() == Kind.LAMBDA;
         if (passesValue && (graph.usesLibrary(site) || CallGraph.ownerOf(site).isInterface())) {
           for (Value origin : CallGraph.closure(operand(site, 0), this::directSources)) {
-            index.computeIfAbsent(origin, first -> new ArrayList<>()).add(site);
+            index
+                .computeIfAbsent(identityOf(origin), first -> new ArrayList<>())
+                .add(site);
           }
         }
       }
       byReceiver = index;
     }
-    return index.getOrDefault(receiver, List.of()).stream();
+    return index.getOrDefault(identityOf(receiver), List.of()).stream();
+  }
+
+  /** All reads of one field count as one value, so that an object can pass through a {@code ThreadLocal} or a map there. */
+  private static Object identityOf(Value value) {
+    boolean readsField =
+        value.is(Kind.READ) || (value.is(Kind.OTHER) && !value.step().member().isEmpty());
+    return readsField ? List.of(value.step().owner(), value.step().member()) : value;
   }
 }

@@ -19,6 +19,7 @@ import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.GregorianCalendar;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +78,20 @@ class OriginalArgumentsTest {
     abstract void apply(Order order);
   }
 
+  interface Prices {
+    int of(String item);
+
+    int count();
+  }
+
   static class Rules {
     static final List<Consumer<Order>> ALL = List.of(order -> order.notes.add("checked"));
+
+    static final ThreadLocal<Order> CURRENT = new ThreadLocal<>();
+
+    static void payCurrent() {
+      CURRENT.get().pay();
+    }
 
     static void apply(Order order) {
       ALL.forEach(rule -> rule.accept(order));
@@ -87,6 +100,11 @@ class OriginalArgumentsTest {
 
   @SuppressWarnings("JavaUtilDate") // applications still pass it
   static class Units {
+    final Map<Thread, Order> byThread = new HashMap<>();
+
+    void payOwn() {
+      byThread.remove(Thread.currentThread()).pay();
+    }
 
     void edit(Map.Entry<Order, Integer> line, Calendar due, Date paid, BitSet seats) {
       line.getKey().pay();
@@ -128,6 +146,17 @@ class OriginalArgumentsTest {
       Plan.INSTALMENT.apply(orders.get(0));
     }
 
+    void payByThreadLocal(List<Order> orders) {
+      Rules.CURRENT.set(orders.get(0));
+      Rules.payCurrent();
+      Rules.CURRENT.remove();
+    }
+
+    void payByContext(List<Order> orders) {
+      byThread.put(Thread.currentThread(), orders.get(0));
+      payOwn();
+    }
+
     void payByRule(List<Order> orders) {
       Rules.apply(orders.get(0));
     }
@@ -148,10 +177,15 @@ class OriginalArgumentsTest {
     int payAndCount(Order order, Consumer<Order> listener) {
       order.pay();
       listener.accept(order);
+      byThread.put(Thread.currentThread(), order);
       List<Order> all = new ArrayList<>(order.siblings);
       all.add(order);
       new Order().notes().addAll(order.notes());
       return all.size() + order.notes.size();
+    }
+
+    int quote(Order order, Prices prices) {
+      return prices.of("tea") + Rules.ALL.size() + order.notes.size();
     }
 
     void noteUnderLock(Order order) {
@@ -228,6 +262,8 @@ class OriginalArgumentsTest {
         "payAndRemove",
         "payByPlan",
         "payByRule",
+        "payByThreadLocal",
+        "payByContext",
         "payByCommand",
         "payEach"
       })
@@ -298,5 +334,12 @@ class OriginalArgumentsTest {
     assertThatThrownBy(() -> repeat("advance", words)).hasMessageStartingWith("SUPV08610");
     assertThatThrownBy(() -> repeat("wrap", new StringReader("tea")))
         .hasMessageStartingWith("SUPV08610");
+  }
+
+  @Test
+  void a_lambda_of_a_constant_does_not_count_if_the_method_invokes_no_function() {
+    repeat(
+        () -> order.notes.add("by another thread"), "quote", order, fake(Prices.class, asked -> 1));
+    assertThat(order.notes).hasSize(1);
   }
 }

@@ -1,42 +1,28 @@
 package io.supervised.cdi.repetition;
 
+import static io.supervised.cdi.repetition.RepeatingBeans.accounts;
+import static io.supervised.cdi.repetition.RepeatingBeans.body;
+import static io.supervised.cdi.repetition.RepeatingBeans.threads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.ChildContext;
-import io.supervised.Entities;
-import io.supervised.IdempotencyKey;
-import io.supervised.Keep;
-import io.supervised.ReadOnly;
-import io.supervised.Receive;
-import io.supervised.Scheduled;
-import io.supervised.SupervisedEntity;
-import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.repetition.RepeatingBeans.Account;
+import io.supervised.cdi.repetition.RepeatingBeans.Bank;
+import io.supervised.cdi.repetition.RepeatingBeans.BoundRepeater;
+import io.supervised.cdi.repetition.RepeatingBeans.Fee;
+import io.supervised.cdi.repetition.RepeatingBeans.Order;
+import io.supervised.cdi.repetition.RepeatingBeans.Service;
+import io.supervised.cdi.repetition.RepeatingBeans.Veto;
 import io.supervised.engine.testing.TestTimeouts;
-import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import jakarta.interceptor.AroundInvoke;
-import jakarta.interceptor.Interceptor;
-import jakarta.interceptor.InterceptorBinding;
-import jakarta.interceptor.Interceptors;
-import jakarta.interceptor.InvocationContext;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,11 +30,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.faulttolerance.Asynchronous;
-import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
-import org.eclipse.microprofile.faulttolerance.Fallback;
-import org.eclipse.microprofile.faulttolerance.Retry;
-import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,12 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RepeatedRunsTest {
 
   private static Application application;
-  private static Entities<Account> accounts;
   private static Bank bank;
-  private static ExecutorService threads;
-
-  /** The body of the method under test. It gets the running instance, or a stub in an ordinary bean. */
-  private static volatile Consumer<Account> body;
 
   private final String id = UUID.randomUUID().toString();
   private final Account own = accounts.get(id);
@@ -77,333 +53,6 @@ class RepeatedRunsTest {
   enum Coordinator {
     BEAN,
     ENTITY
-  }
-
-  @InterceptorBinding
-  @Retention(RetentionPolicy.RUNTIME)
-  @interface Twice {}
-
-  @InterceptorBinding
-  @Retention(RetentionPolicy.RUNTIME)
-  @interface Charged {}
-
-  static class Repeater {
-    @AroundInvoke
-    Object repeat(InvocationContext call) throws Exception {
-      try {
-        return call.proceed();
-      } catch (IllegalArgumentException failed) {
-        return call.proceed();
-      }
-    }
-  }
-
-  @Twice
-  @Interceptor
-  @Priority(Interceptor.Priority.APPLICATION)
-  static class BoundRepeater extends Repeater {}
-
-  @Charged
-  @Interceptor
-  @Priority(Interceptor.Priority.APPLICATION)
-  static class Fee {
-    @AroundInvoke
-    Object charge(InvocationContext call) throws Exception {
-      ((Account) (call.getTarget() instanceof Account ? call.getTarget() : call.getParameters()[0]))
-          .add(-1);
-      return call.proceed();
-    }
-  }
-
-  @InterceptorBinding
-  @Retention(RetentionPolicy.RUNTIME)
-  @interface Vetoed {}
-
-  /** Has the priority of Bean Validation, which checks results. */
-  @Vetoed
-  @Interceptor
-  @Priority(Interceptor.Priority.PLATFORM_AFTER + 800)
-  static class Veto {
-    @AroundInvoke
-    Object refuse(InvocationContext call) throws Exception {
-      throw new IllegalArgumentException("invalid: " + call.proceed());
-    }
-  }
-
-  @ApplicationScoped
-  static class Service {
-    @Twice
-    public void twice(Account own) {
-      body.accept(own);
-    }
-  }
-
-  @SupervisedEntity
-  public static class Account {
-    @Inject
-    ChildContext context;
-
-    @Keep
-    int cents;
-
-    @Keep
-    List<String> notes = new ArrayList<>();
-
-    private Scheduled bonus;
-
-    public void add(int amount) {
-      cents += amount;
-    }
-
-    public void refuse() {
-      throw new IllegalArgumentException("refused");
-    }
-
-    @ReadOnly
-    public int cents() {
-      return cents;
-    }
-
-    @ReadOnly
-    public int reminders() {
-      return context.reminders().size();
-    }
-
-    public void remind(String name) {
-      context.remind(name, Duration.ofDays(1), name);
-    }
-
-    @Receive
-    public void due(String name) {}
-
-    public void addSoon(int amount) {
-      context.schedule(Duration.ZERO, () -> cents += amount);
-    }
-
-    public void startBonus() {
-      if (bonus == null) {
-        bonus = context.scheduleEvery(Duration.ofMillis(10), () -> cents++);
-      }
-    }
-
-    public void stopBonus() {
-      bonus.cancel();
-      bonus = null;
-    }
-
-    @UnitOfWork
-    public void plain() {
-      body.accept(this);
-    }
-
-    @UnitOfWork
-    @Retry(jitter = 0)
-    public void retried() {
-      body.accept(this);
-    }
-
-    @UnitOfWork
-    @Twice
-    public void twice() {
-      body.accept(this);
-    }
-
-    @UnitOfWork
-    @Fallback(fallbackMethod = "instead")
-    public void replaced() {
-      body.accept(this);
-    }
-
-    @UnitOfWork
-    @CircuitBreaker(requestVolumeThreshold = 1)
-    public int guarded() {
-      body.accept(this);
-      return 1;
-    }
-
-    @Retry(jitter = 0)
-    public void retriedAlone() {
-      body.accept(this);
-    }
-
-    @Charged
-    @Retry(jitter = 0)
-    public void chargedAlone() {
-      body.accept(this);
-    }
-
-    @Interceptors(Repeater.class)
-    public void twiceAlone() {
-      body.accept(this);
-    }
-
-    @Fallback(fallbackMethod = "instead")
-    public void replacedAlone() {
-      body.accept(this);
-    }
-
-    @Retry(jitter = 0)
-    public void drain(Queue<Integer> amounts) {
-      cents += amounts.remove();
-      body.accept(this);
-    }
-
-    public void alone() {
-      body.accept(this);
-    }
-
-    @Timeout(200)
-    @Fallback(fallbackMethod = "instead")
-    public void limitedAlone() {
-      body.accept(this);
-    }
-
-    public int fee() {
-      return cents + 3;
-    }
-
-    public void pay(Account payee) {
-      cents--;
-      payee.add(1);
-    }
-
-    void instead() {
-      cents += 1;
-    }
-  }
-
-  static class Order {
-    final Map<String, Integer> lines = new HashMap<>(Map.of("book", 7));
-    final int[] discounts = {2};
-    int open = 10;
-  }
-
-  @ApplicationScoped
-  static class Bank {
-    @UnitOfWork
-    public void run(Runnable work) {
-      work.run();
-    }
-
-    @UnitOfWork
-    public <T> void with(T argument, Consumer<T> work) {
-      work.accept(argument);
-    }
-
-    @UnitOfWork
-    @Retry(jitter = 0)
-    public void retried(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @Retry(jitter = 0)
-    public void keyed(@IdempotencyKey String id) {
-      body.accept(accounts.get(id));
-    }
-
-    @UnitOfWork
-    @Twice
-    public void twice(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @Charged
-    @Retry(jitter = 0)
-    public void charged(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @Fallback(fallbackMethod = "instead")
-    public void replaced(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @Timeout(200)
-    @Fallback(fallbackMethod = "instead")
-    public void limited(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @CircuitBreaker(requestVolumeThreshold = 1)
-    public int guarded(Account own) {
-      body.accept(own);
-      return 1;
-    }
-
-    @Retry(jitter = 0)
-    public void helper(Account own) {
-      body.accept(own);
-    }
-
-    @Fallback(fallbackMethod = "instead")
-    public void lenientHelper(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @Asynchronous
-    @Retry(jitter = 0)
-    public CompletionStage<Thread> later(Account own, boolean succeeds) {
-      body.accept(own);
-      return succeeds
-          ? CompletableFuture.completedStage(Thread.currentThread())
-          : CompletableFuture.failedStage(new IllegalStateException("declined"));
-    }
-
-    @UnitOfWork
-    public void payOnOtherThread(String payee, Consumer<Account> then) {
-      Account stub = accounts.get(payee);
-      stub.add(1);
-      CompletableFuture.runAsync(() -> stub.add(1), threads).join();
-      then.accept(stub);
-    }
-
-    @UnitOfWork
-    public void transfer(Account payer, List<String> notes, Account payee) {
-      notes.add("paid");
-      payer.add(-10);
-      payer.remind(UUID.randomUUID().toString());
-      payee.add(10);
-    }
-
-    @UnitOfWork
-    public void payAll(Stream<Account> payees) {
-      payees.forEach(payee -> payee.add(1));
-    }
-
-    @UnitOfWork
-    @Timeout(200)
-    @Fallback(fallbackMethod = "skip")
-    public void optional(Account own) {
-      body.accept(own);
-    }
-
-    void skip(Account own) {}
-
-    @UnitOfWork
-    @Vetoed
-    @Fallback(fallbackMethod = "instead")
-    public void vetoed(Account own) {
-      body.accept(own);
-    }
-
-    @UnitOfWork
-    @Asynchronous
-    @Timeout(300)
-    @Retry(jitter = 0, maxRetries = 100)
-    public CompletionStage<Boolean> laterInTime(Account own) {
-      body.accept(own);
-      return CompletableFuture.completedStage(true);
-    }
-
-    void instead(Account own) {
-      own.add(1);
-    }
   }
 
   @BeforeAll
