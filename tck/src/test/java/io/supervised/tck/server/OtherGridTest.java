@@ -60,8 +60,9 @@ class OtherGridTest {
   void two_of_them_are_told_of() throws IOException {
     List<Path> libraries = new ArrayList<>(Archives.libraries());
     libraries.addAll(others);
-    // The server chooses which jar comes first. If that is the other one, the node refuses it.
-    assertIsToldOnce("-two", libraries, "SUPV00209|SUPV02751");
+    // Quarkus chooses which jar comes first. If that is the other one, the node refuses it.
+    String ids = server.id().equals("quarkus") ? "SUPV00209|SUPV02751" : "SUPV00209";
+    assertIsToldOnce("-two", libraries, ids);
   }
 
   private void assertIsToldOnce(String name, List<Path> libraries, String ids) throws IOException {
