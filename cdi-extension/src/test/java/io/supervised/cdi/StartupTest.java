@@ -44,7 +44,9 @@ class StartupTest {
       assertThat(application.get(Log.class).entries())
           .hasSize(3)
           .satisfies(
-              refused -> assertThat(refused).startsWith("SUPV00027").contains("@Observes Startup"),
+              refused -> assertThat(refused)
+                  .startsWith("SUPV00027")
+                  .contains("@Observes Startup", "@Startup session bean"),
               atIndex(0))
           .endsWith("reader starts", "read");
     }
