@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Keep;
+import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.junit.SupervisedCluster;
@@ -25,7 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {FencedLocks.class, LockChild.class},
+    beans = {
+      FencedLocks.class,
+      LockChild.class,
+      RateLimits.class,
+      RateLimitChild.class,
+      LockCommandsTest.Cart.class
+    },
     settings = {
       "supervised.admin.port=17740",
       "supervised.admin.token=" + LockCommandsTest.TOKEN,
@@ -34,6 +42,16 @@ import org.junit.jupiter.api.io.TempDir;
 class LockCommandsTest {
 
   static final String TOKEN = "only-for-operators";
+
+  @SupervisedEntity(name = "cart")
+  static class Cart {
+    @Keep
+    boolean opened;
+
+    void open() {
+      opened = true;
+    }
+  }
 
   private TestNode node;
 
@@ -77,6 +95,20 @@ class LockCommandsTest {
     assertThat(command("restore", file, "--json")).contains("\"restored\":1");
     assertThat(lock("saved").fence()).isGreaterThan(lastSaved);
     assertThat(lock("unsaved").fence()).isGreaterThan(lastUnsaved);
+  }
+
+  @Test
+  void a_restore_counts_no_lock_or_rate_limit_among_the_remaining_children(@TempDir Path directory)
+      throws InterruptedException {
+    String file = directory.resolve("backup").toString();
+    command("backup", file);
+    lock("newer").close();
+    assertThat(node.get(RateLimits.class).tryAcquire("newer", Rate.perMinute(1), SOON))
+        .isTrue();
+    node.supervisor().entities(Cart.class).get("newer").open();
+
+    assertThat(command("restore", file, "--replace"))
+        .contains("notes:\nSUPV07208", "is 1, including [cart/newer]");
   }
 
   private Hold lock(String name) throws InterruptedException {

@@ -220,7 +220,7 @@ final class SupervisionReader {
 
   /** The application's defaults skip locks and rate limits: a temporary one would lose its state in a failover. */
   private static <T> T inherited(String bean, T applicationDefault, T builtIn) {
-    return bean.equals(LockTable.BEAN) || bean.equals("supervisedRateLimit")
+    return bean.equals(LockTable.BEAN) || bean.equals(LockTable.RATE_LIMIT_BEAN)
         ? builtIn
         : applicationDefault;
   }

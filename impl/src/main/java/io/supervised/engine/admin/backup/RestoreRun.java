@@ -166,8 +166,8 @@ final class RestoreRun {
   }
 
   /**
-   * Counts the children that the backup lacks. It ends the keys among them, which would replay the result of a unit of
-   * work that the restore has undone.
+   * Counts the children that the backup lacks, except locks and rate limits, which fit any restored state. It ends the
+   * keys among them, which would replay the result of a unit of work that the restore has undone.
    */
   private void reviewNewerChildren() {
     Deque<CompletableFuture<Reply>> pending = new ArrayDeque<>();
@@ -175,6 +175,7 @@ final class RestoreRun {
       node.registry().listings().currentIn(home, List.of()).forEach((name, entry) -> {
         if (!BackupContext.isName(name)
             || name.startsWith(LockTable.PREFIX)
+            || name.startsWith(LockTable.RATE_LIMIT_BEAN + "-")
             || !isNewer(name, entry)) {
           return;
         } else if (name.startsWith(EntityType.UNIT_KEYS + "/")) {

@@ -97,7 +97,9 @@ public final class TextTable {
             "%" + (numbers.contains(column.getKey()) ? "" : "-") + column.getValue() + "s")
         .collect(Collectors.joining("  "));
     StringBuilder out = new StringBuilder();
-    line(out, format, widths.keySet().stream().map(TextTable::title));
+    if (!widths.keySet().equals(Set.of("message"))) { // a list of sentences needs no column title
+      line(out, format, widths.keySet().stream().map(TextTable::title));
+    }
     all.forEach(row ->
         line(out, format, widths.keySet().stream().map(name -> cell(name, row.get(name)))));
     return out.toString();

@@ -30,6 +30,9 @@ public record LockTable(NodeWiring parts) {
   /** Precedes the name of a lock in the name of its child. */
   public static final String PREFIX = BEAN + "-";
 
+  /** The name of the bean for rate limits, which comes with the locks. */
+  public static final String RATE_LIMIT_BEAN = "supervisedRateLimit";
+
   /**
    * A lock that is held.
    *
