@@ -21,6 +21,7 @@ import io.supervised.faults.combination.feature.BeanUnits;
 import io.supervised.faults.combination.feature.CreatingUnits;
 import io.supervised.faults.combination.feature.DurableEvents;
 import io.supervised.faults.combination.feature.Expiry;
+import io.supervised.faults.combination.feature.GrowingBatches;
 import io.supervised.faults.combination.feature.InitialValues;
 import io.supervised.faults.combination.feature.Jobs;
 import io.supervised.faults.combination.feature.KeyLimits;
@@ -28,7 +29,9 @@ import io.supervised.faults.combination.feature.KeyedBeanUnits;
 import io.supervised.faults.combination.feature.Locks;
 import io.supervised.faults.combination.feature.Lookups;
 import io.supervised.faults.combination.feature.NestedCalls;
+import io.supervised.faults.combination.feature.NestedRefusals;
 import io.supervised.faults.combination.feature.Overload;
+import io.supervised.faults.combination.feature.PassedEntities;
 import io.supervised.faults.combination.feature.Permits;
 import io.supervised.faults.combination.feature.Queries;
 import io.supervised.faults.combination.feature.Reads;
@@ -93,6 +96,7 @@ class CombinationTest {
         new CreatingUnits(),
         new DurableEvents(),
         new Expiry(),
+        new GrowingBatches(),
         new InitialValues(),
         new KeyedBeanUnits(),
         new Jobs(),
@@ -100,7 +104,9 @@ class CombinationTest {
         new Locks(),
         new Lookups(),
         new NestedCalls(),
+        new NestedRefusals(),
         new Overload(),
+        new PassedEntities(),
         new Permits(),
         new Queries(),
         new Reads(),
