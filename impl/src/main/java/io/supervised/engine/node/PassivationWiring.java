@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.segment.passivation.UnusedChildren;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.Archiver;
@@ -17,18 +18,18 @@ record PassivationWiring(NodeWiring node) {
 
   /** Schedules the passivation of idle children, their eviction, and the activation of those that are due. */
   DueWakeup install(OnDemandChildren onDemand) {
-    MemoryGuard memory = memoryGuard();
+    MemoryGuard memory = memoryGuard(onDemand.unused());
     SegmentMaintenance maintenance = node.segments.maintenance();
     DueWakeup due =
-        new DueWakeup(onDemand, node.segments, node.host, () -> memory.problem().isPresent());
+        new DueWakeup(onDemand, node.segments, node.host, memory::isExhausted);
     node.segments.setPassivation(due::index);
     node.host.deliveries().includeParked(due::parked);
     node.host.deliveries().onAdvance(due::check);
     node.lifecycle.onJoin(due::start);
     node.lifecycle.every(DueWakeup.INTERVAL, due::check);
 
-    if (onDemand.mayEnd()) {
-      node.lifecycle.everyBlocking(OnDemandChildren.IDLE_CHECK_INTERVAL, onDemand::endUnused);
+    if (onDemand.unused().mayEnd()) {
+      node.lifecycle.everyBlocking(UnusedChildren.CHECK_INTERVAL, onDemand.unused()::endUnused);
     }
     node.lifecycle.onJoin(() -> {
       if (node.registry.evicts()) {
@@ -42,10 +43,10 @@ record PassivationWiring(NodeWiring node) {
     return due;
   }
 
-  private MemoryGuard memoryGuard() {
+  private MemoryGuard memoryGuard(MemoryGuard.Relief relief) {
     int limit = node.configuration.supervision().memoryLimit();
     MemoryGuard memory = new MemoryGuard(
-        node.name, limit, this::canEvict, node.registry.listings()::localBytes, System::nanoTime);
+        node.name, limit, node.host.room(), relief, this::canEvict, node.registry.listings()::localBytes, System::nanoTime);
     node.segments.setMemoryGuard(memory);
     if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
       node.lifecycle.onJoin(() -> {
@@ -54,7 +55,7 @@ record PassivationWiring(NodeWiring node) {
         node.lifecycle.blocking.every(
             MemoryGuard.INTERVAL,
             NodeLifecycle.RESTING_PERIOD,
-            () -> heap.isRecent() || memory.refusal().isPresent(),
+            () -> heap.isRecent() || memory.isActing(),
             () -> memory.check(signal));
       });
     }

@@ -159,7 +159,7 @@ public record RegistryListings(ChildRegistry registry) {
   public long localBytes() {
     LongAdder bytes = new LongAdder();
     requireNonNull(registry.map(), "not open")
-        .forEachLocal((key, frame) -> bytes.add(ENTRY_OVERHEAD + key.length() + frame.length));
+        .forEachInHeap((key, frame) -> bytes.add(ENTRY_OVERHEAD + key.length() + frame.length));
     return bytes.sum();
   }
 }

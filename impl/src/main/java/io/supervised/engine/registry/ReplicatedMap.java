@@ -53,6 +53,9 @@ public interface ReplicatedMap {
   /** Visits this node's own entries. */
   void forEachLocal(BiConsumer<String, byte[]> action);
 
+  /** As {@link #forEachLocal}, without the evicted entries. The action must not block. */
+  default void forEachInHeap(BiConsumer<String, byte[]> action) { forEachLocal(action); }
+
   /** Reads one segment. */
   void forEachIn(int segment, BiConsumer<String, byte[]> action);
 

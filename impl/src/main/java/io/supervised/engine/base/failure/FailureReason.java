@@ -18,7 +18,7 @@ public enum FailureReason {
   APPLICATION,
   /** Supervised has created the exception, for none of the following reasons. */
   NODE,
-  /** The store or a replica is unavailable. */
+  /** The store, a replica or the memory for a start is unavailable. */
   OUTAGE,
   /** A start has failed for another reason that passes, such as a deadline or a lost connection. */
   TRANSIENT,

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.child.CallReport;
@@ -122,7 +123,7 @@ public final class ChildHost {
     children.put(plan.name(), live);
     listener.starting(live);
     try {
-      threads.startQueue().add(live.start());
+      threads.startQueue().add(live.start(), plan.bean().passivates());
     } catch (RuntimeException | Error noThread) {
       forget(live);
       throw noThread;
@@ -141,13 +142,13 @@ public final class ChildHost {
   }
 
   public void stop(String child, Token token) {
-    find(child, token).ifPresent(live -> live.end().requestStop());
+    find(child, token).ifPresent(live -> { boolean starting = !live.isRunning(); live.end().requestStop(); if (starting) { threads.startQueue().exempt(live.start()); } });
   }
 
   /** Removes an activation that has ended, unless the next one has replaced it. */
   public void forget(LiveChild ended) {
     children.remove(ended.plan().name(), ended);
-    ended.resources().releaseAll(ended.plan().name());
+    ended.release();
   }
 
   /** Enables call statistics for monitoring. Must be called before the first child starts. */
@@ -158,6 +159,8 @@ public final class ChildHost {
   public boolean countsCalls() {
     return countsCalls;
   }
+
+  public ActivationRoom room() { return threads.startQueue().room(); }
 
   public NodeMetrics metrics() {
     return metrics;
@@ -467,7 +470,7 @@ public final class ChildHost {
     return chains;
   }
 
-  private Stream<LiveChild> allRunning() {
+  public Stream<LiveChild> allRunning() {
     return children.values().stream().filter(LiveChild::isRunning);
   }
 }

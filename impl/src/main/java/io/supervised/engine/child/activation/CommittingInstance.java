@@ -125,6 +125,7 @@ final class CommittingInstance implements DeliveryContext {
 
   @Override
   public void written(Ledger saved, WriteOutcome outcome) {
+    child.weigh();
     child.usedLedger().ifPresent(ledger -> ledger.scheduler().written(saved, outcome));
     for (ActivationPart part : child.parts()) {
       part.written(saved, outcome);

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.engine.child.executor.ActivationRoom;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Caller;
@@ -66,6 +67,7 @@ public final class LiveChild implements EntityActivation, Movable {
   private final Runnable start;
 
   private final ActivationResources resources = new ActivationResources();
+  private final ActivationRoom.Share share;
   private final long createdNanos = System.nanoTime();
   private volatile List<Object> arguments = List.of();
   private volatile @Nullable Instance instance;
@@ -81,6 +83,7 @@ public final class LiveChild implements EntityActivation, Movable {
     this.plan = plan;
     this.node = node;
     this.token = token;
+    this.share = host.room().new Share();
     this.log = new LogContext(plan.name(), token, node);
     Creation creation = Creation.of(plan.existsByState());
     this.calls = new ChildCalls(this, host, log, creation);
@@ -459,6 +462,7 @@ public final class LiveChild implements EntityActivation, Movable {
 
   /** Reads the start arguments; to be called before the instance is created. */
   void loadArguments() {
+    weigh();
     arguments = plan.arguments().get();
   }
 
@@ -466,6 +470,7 @@ public final class LiveChild implements EntityActivation, Movable {
   void attachInstance(Instance created) {
     committing.wrap(created);
     instance = committing.current;
+    weigh();
   }
 
   /** Whether it is running and has reached the idle limit of its bean. */
@@ -492,13 +497,43 @@ public final class LiveChild implements EntityActivation, Movable {
   }
 
   /** When it was last used, by {@code TimerClock.nanoTime}; empty if it is busy, holds a resource or does not run. */
-  public OptionalLong idleSince() {
-    return isRunning()
-            && resources.isEmpty()
-            && (parts.isEmpty() || parts().stream().noneMatch(ActivationPart::isBusy))
-            && usedLedger().filter(ChildLedger::keepsChildActive).isEmpty()
-        ? calls.idleSince()
-        : OptionalLong.empty();
+  public OptionalLong idleSince() { return hasDueDelivery() ? OptionalLong.empty() : unusedSince(); }
+
+  /** As {@link #idleSince}, but also while a due reminder waits for its slot, which it can do in the passivated child. */
+  public OptionalLong idleOrWaitingSince() {
+    boolean mayLeave = !hasDueDelivery() || (!isTerminating() && currentLedger().backlog().outgoing() == 0 && !hasLocalWork() && slotRequest().isWaiting());
+    return mayLeave ? unusedSince() : OptionalLong.empty();
+  }
+
+  private OptionalLong unusedSince() {
+    return isRunning() && resources.isEmpty() && (parts.isEmpty() || parts().stream().noneMatch(ActivationPart::isBusy)) ? calls.idleSince() : OptionalLong.empty();
+  }
+
+  public boolean hasDueDelivery() { return usedLedger().filter(ChildLedger::keepsChildActive).isPresent(); }
+
+  /** Whether it has work that ends with this activation. */
+  public boolean hasLocalWork() { return timers.hasPendingWork() || host.workLoop(bean()).isPresent(); }
+
+  private SlotRequest slotRequest() {
+    return new SlotRequest(mailbox, Delivery.Background.DELIVERY, host.threads().background(), host.deliveries().laneOf(bean()));
+  }
+
+  // ---- memory
+
+  /** Its part of the {@link ActivationRoom}, in bytes. */
+  public long weight() { return share.bytes(); }
+
+  /** Called when its state may have a new size. */
+  void weigh() {
+    StateKeeper state = keeper;
+    if (bean().passivates()) { share.resize(state == null ? 0 : state.checkpoint().bytes().length); }
+  }
+
+  /** Called after its end. A request for a slot would keep it in the heap until its turn. */
+  void release() {
+    share.release();
+    resources.releaseAll(plan.name());
+    if (ledger != null) { slotRequest().withdraw(); }
   }
 
   // ---- rebalancing

@@ -135,7 +135,7 @@ public final class ChildLedger {
     } else if (context.isStalled() && current().work().due() != PendingWork.NEVER) {
       return true; // the next activation would not know, and stall again
     }
-    return child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
+    return child.bean().passivates()
         ? current().work().due() <= child.now().toEpochMilli()
         : !current().work().isNone();
   }

@@ -47,6 +47,11 @@ public final class BackgroundSlots {
     grantAfter(() -> usageOf(lane).waiting.add(waiter));
   }
 
+  public synchronized boolean isWaiting(Lane lane, Consumer<Slot> waiter) { return usageOf(lane).waiting.contains(waiter); }
+
+  /** Has no effect if the waiter has got its slot. */
+  public synchronized void withdraw(Lane lane, Consumer<Slot> waiter) { usageOf(lane).waiting.remove(waiter); }
+
   /** Runs each task in a slot. */
   public Executor executor(Lane lane) {
     return task -> acquire(lane, slot -> {

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.executor;
 
+import java.util.Optional;
 import io.supervised.engine.base.thread.Scheduler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Orders and paces the starts of children, of which a failover queues thousands. Those with a waiting call come first. About one start for each
  * core computes at a time, because more would only take CPU time from the calls and writes that end the failover. Starts that block get further
- * threads. Thread-safe.
+ * threads. The start of a child that can be passivated also waits for the {@link ActivationRoom}. Thread-safe.
  */
 public final class StartQueue {
 
@@ -28,8 +29,9 @@ public final class StartQueue {
   private final int cores;
   private final Executor threads;
   private final Scheduler timer;
-  private final Set<Runnable> called = new LinkedHashSet<>();
-  private final Set<Runnable> uncalled = new LinkedHashSet<>();
+  private final ActivationRoom room = new ActivationRoom();
+private final Line called = new Line(true);
+private final Line uncalled = new Line(false);
   private final Map<Thread, Long> runningSince = new HashMap<>();
 
   /** The tasks that wait for a thread. Each will run whichever start is next then. */
@@ -44,32 +46,61 @@ public final class StartQueue {
     this.timer = timer;
   }
 
+  /** The starts with or without a caller, in the order of their arrival. */
+  private final class Line {
+    final boolean hasCallers;
+    final Set<Runnable> free = new LinkedHashSet<>();
+    final Set<Runnable> needingRoom = new LinkedHashSet<>();
+
+    Line(boolean hasCallers) { this.hasCallers = hasCallers; }
+
+    int size() { return free.size() + needingRoom.size(); }
+
+    int ready() { return free.size() + (room.admits(hasCallers) ? needingRoom.size() : 0); }
+
+    Optional<Runnable> take() {
+      Iterator<Runnable> oldest = (free.isEmpty() && room.admits(hasCallers) ? needingRoom : free).iterator();
+      if (!oldest.hasNext()) { return Optional.empty(); }
+      Runnable next = oldest.next();
+      oldest.remove();
+      return Optional.of(next);
+    }
+  }
+
+  public ActivationRoom room() { return room; }
+
   /** Queues a start, unless this throws because no thread is available. */
-  public synchronized void add(Runnable start) {
-    uncalled.add(start);
+  public synchronized void add(Runnable start, boolean needsRoom) {
+    Set<Runnable> queue = needsRoom ? uncalled.needingRoom : uncalled.free;
+    queue.add(start);
     try {
       admit();
     } catch (RuntimeException | Error noThread) {
-      uncalled.remove(start);
+      queue.remove(start);
       throw noThread;
     }
   }
 
   /** Has no effect on a start that has begun. */
   public synchronized void prefer(Runnable start) {
-    if (uncalled.remove(start)) {
-      called.add(start);
+    if (uncalled.free.remove(start)) {
+      called.free.add(start);
+    } else if (uncalled.needingRoom.remove(start)) {
+      called.needingRoom.add(start);
     }
   }
 
-  /** Whether a start is preferred, and has not begun. */
-  public synchronized boolean isPreferred(Runnable start) {
-    return called.contains(start);
+  /** Lets a start run without room, because its child has been asked to stop and will create no instance. */
+  public synchronized void exempt(Runnable start) {
+    if (uncalled.needingRoom.remove(start) || called.needingRoom.remove(start)) { uncalled.free.add(start); }
   }
+
+  /** Whether a start is preferred, and has not begun. */
+  public synchronized boolean isPreferred(Runnable start) { return called.free.contains(start) || called.needingRoom.contains(start); }
 
   private void admit() {
     try {
-      while (hasBacklog() && submitted + runningSince.size() < cores + 2 * blocked) {
+      while (submitted < called.ready() + uncalled.ready() && submitted + runningSince.size() < cores + 2 * blocked) {
         threads.execute(this::runNext);
         submitted++;
       }
@@ -87,19 +118,17 @@ public final class StartQueue {
 
   private void runNext() {
     try {
-      take().run();
+      take().ifPresent(Runnable::run);
     } finally {
       ended();
     }
   }
 
-  private synchronized Runnable take() {
+  /** Empty if other starts have used up the room since the task was submitted. */
+  private synchronized Optional<Runnable> take() {
     submitted--;
     runningSince.put(Thread.currentThread(), System.nanoTime());
-    Iterator<Runnable> oldest = (called.isEmpty() ? uncalled : called).iterator();
-    Runnable next = oldest.next();
-    oldest.remove();
-    return next;
+    return called.take().or(uncalled::take);
   }
 
   private synchronized void ended() {

@@ -59,7 +59,7 @@ public record NodeProbe(
   /** Starts the timers and passivations that are due after a step of the {@code TimerClock}. */
   public void timerClockChanged() {
     new TimerControl(host).clockChanged();
-    onDemand.endUnused();
+    onDemand.unused().endUnused();
   }
 
   /** The time until each child has something to do; zero or less while it is busy, or a one-way call to it is pending. */

@@ -222,6 +222,8 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     return resident;
   }
 
+  public synchronized void forEachResident(BiConsumer<String, byte[]> action) { resident.forEach(action); }
+
   /** Lists the entries that are not states. */
   public synchronized SegmentListing list(boolean withEvicted) {
     Map<String, byte[]> entries = new HashMap<>(resident);

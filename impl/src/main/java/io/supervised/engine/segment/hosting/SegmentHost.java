@@ -117,6 +117,8 @@ public final class SegmentHost implements AutoCloseable {
     memory = Optional.of(guard);
   }
 
+  public Optional<Problem> memoryProblem() { return memory.flatMap(MemoryGuard::problem); }
+
   // ---- from the core
 
   /** Opens a segment and runs its children, in the current incarnation of this node. */
@@ -285,7 +287,7 @@ public final class SegmentHost implements AutoCloseable {
   public List<Problem> problems() {
     List<Problem> problems = new ArrayList<>(
         shared.children.problems().list(this::exists, shared.children.runningStates()));
-    memory.flatMap(MemoryGuard::problem).ifPresent(problems::add);
+    memoryProblem().ifPresent(problems::add);
     shared.failedScans.problem().ifPresent(problems::add);
     return problems;
   }

@@ -19,8 +19,6 @@ final class HeapGauge {
     FULL
   }
 
-  /** For collectors whose old generation is only a part of the heap: beyond this, every collection is a full one. */
-  private static final double OLD_GENERATION_LIMIT = 0.95;
 
   /** Incremental and concurrent collectors need several collections, and time for marking, to reclaim the old generation. */
   private static final int COLLECTIONS_TO_CONFIRM = 5;
@@ -44,7 +42,7 @@ final class HeapGauge {
     HeapReading before = previous == null ? heap : previous;
     previous = heap;
     if (heap.oldUsed()
-        <= Math.min(limitPercent / 100.0 * heap.heapMax(), OLD_GENERATION_LIMIT * heap.oldMax())) {
+        <= heap.limit(limitPercent)) {
       excess = null;
       return Level.NORMAL;
     }

@@ -24,6 +24,9 @@ record HeapReading(
     long collections,
     long fullCollections) {
 
+  /** For collectors whose old generation is only a part of the heap: beyond this, every collection is a full one. */
+  private static final double OLD_GENERATION_LIMIT = 0.95;
+
   private static final Set<String> FULL_COLLECTORS =
       Set.of("MarkSweepCompact", "PS MarkSweep", "G1 Old Generation");
 
@@ -63,4 +66,7 @@ record HeapReading(
         collections,
         full);
   }
+
+  /** The size of the old generation that a percentage of the heap allows. */
+  long limit(int percent) { return (long) Math.min(percent / 100.0 * heapMax, OLD_GENERATION_LIMIT * oldMax); }
 }

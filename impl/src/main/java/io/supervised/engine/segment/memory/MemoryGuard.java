@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.memory;
 
+import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.SharedSignal;
 import io.supervised.engine.segment.OperationLog;
@@ -13,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses new children while a node's heap is above its limit and the node cannot evict. The whole cluster refuses only if growing registry
+ * Keeps a node within its heap. It has children passivated early, and refuses new ones if the heap stays above its limit. The whole cluster refuses only if growing registry
  * entries fill that heap, because those are replicated from other nodes. One thread calls {@link #check}; the other methods are thread-safe and never
  * block.
  */
@@ -22,13 +23,23 @@ public final class MemoryGuard {
   /** How often {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /** A child with its instance, checkpoint and bookkeeping takes about this multiple of its entries. */
-  private static final int HEAP_PER_ENTRY_BYTE = 4;
+  
 
   /** Entries count as growing once their increase exceeds one part in this many of the free heap. */
   private static final int GROWTH_DIVISOR = 32;
 
   private static final int PAUSES_BETWEEN_SCANS = 10;
+
+  /** Passivates children before their time. */
+  public interface Relief {
+
+    /**
+     * Begins to release about this many bytes of the {@link ActivationRoom}, and returns whether any child is leaving.
+     *
+     * @param urgent whether to include the children that have just been used
+     */
+    boolean passivate(long bytes, boolean urgent);
+  }
 
   /** Which nodes refuse new children for this one. */
   enum Scope {
@@ -39,11 +50,15 @@ public final class MemoryGuard {
 
   private final String node;
   private final HeapGauge gauge;
+  private final ActivationBudget budget;
+  private final Relief relief;
   private final BooleanSupplier evicts;
   private final LongSupplier entryBytes;
   private final LongSupplier clock;
   private @Nullable Shortage shortage;
   private Scope scope = Scope.NONE;
+  private volatile boolean hasSurplus;
+  private volatile boolean exhausted;
   private volatile Optional<Problem> local = Optional.empty();
   private volatile Optional<String> announced = Optional.empty();
 
@@ -52,17 +67,19 @@ public final class MemoryGuard {
    *
    * @param limitPercent of the maximum heap
    * @param evicts whether the node has a store that works
-   * @param entryBytes scans the size of this node's registry entries
+   * @param entryBytes scans the size of the registry entries in this node's heap
    * @param clock monotonic, in nanoseconds
    */
   public MemoryGuard(
       String node,
       int limitPercent,
-      BooleanSupplier evicts,
+ActivationRoom room, Relief relief, BooleanSupplier evicts,
       LongSupplier entryBytes,
       LongSupplier clock) {
     this.node = node;
     this.gauge = new HeapGauge(limitPercent, () -> new SoftReference<>(new Object()));
+this.budget = new ActivationBudget(limitPercent, room);
+this.relief = relief;
     this.evicts = evicts;
     this.entryBytes = entryBytes;
     this.clock = clock;
@@ -72,8 +89,8 @@ public final class MemoryGuard {
   public void check(SharedSignal cluster) {
     HeapReading heap = HeapReading.take();
     Level level = gauge.measure(heap, clock.getAsLong());
-    try {
-      report(scope(evicts.getAsBoolean() ? Level.NORMAL : level, heap), heap);
+    boolean relieved = relieve(heap);
+try { report(scope(relieved && scope == Scope.NONE ? Level.NORMAL : level, heap), heap);
       if (scope == Scope.CLUSTER) {
         local.map(Problem::message).ifPresent(cluster::raise);
       }
@@ -82,6 +99,25 @@ public final class MemoryGuard {
       OperationLog.LOG.trace("memory not checked", gridBusy);
     }
   }
+
+  /** Returns whether many children are about to leave the heap, so that it is too early to refuse any. */
+  private boolean relieve(HeapReading heap) {
+    boolean urgent = budget.measure(heap, clock.getAsLong());
+    // With a store, a passivation also frees the replicas on a member that is full.
+    boolean refusing = local.isPresent() || (announced.isPresent() && evicts.getAsBoolean());
+    long surplus = budget.surplus(refusing);
+    hasSurplus = surplus > 0;
+    exhausted = budget.isExhausted(refusing);
+    boolean passivating = hasSurplus && relief.passivate(surplus, urgent || exhausted);
+    budget.limitStarts(local.isPresent(), passivating);
+    return passivating && exhausted && evicts.getAsBoolean();
+  }
+
+  /** Whether {@link #check} has work even if the heap does not change. */
+  public boolean isActing() { return hasSurplus || refusal().isPresent(); }
+
+  /** Whether work that can wait should stay in its passivated child. */
+  public boolean isExhausted() { return exhausted; }
 
   Scope scope(Level level, HeapReading heap) {
     if (level == Level.NORMAL) {
@@ -119,7 +155,7 @@ public final class MemoryGuard {
         long ended = clock.getAsLong();
         nextScan = ended + PAUSES_BETWEEN_SCANS * (ended - begun);
       }
-      return entries * HEAP_PER_ENTRY_BYTE > free
+      return entries * ActivationRoom.COPIES_OF_STATE > free
           && entries - fewestEntries > free / GROWTH_DIVISOR;
     }
   }

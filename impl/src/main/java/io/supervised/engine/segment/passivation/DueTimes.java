@@ -17,9 +17,10 @@ final class DueTimes {
 
   private static final Duration READ_AHEAD = Duration.ofSeconds(10);
 
-  record Due(Instant time, String child) implements Comparable<Due> {
+  /** The bean does not count for the order. It is empty if the entry names none. */
+  record Due(Instant time, String child, String bean) implements Comparable<Due> {
 
-    static final Due FIRST = new Due(Instant.MIN, "");
+    static final Due FIRST = new Due(Instant.MIN, "", "");
 
     @Override
     public int compareTo(Due other) {
@@ -42,7 +43,7 @@ final class DueTimes {
 
   /** Declares that the times from this one on are missing. */
   void cutOff(Instant time) {
-    Due first = new Due(time, "");
+    Due first = new Due(time, "", "");
     if (cutoff == null || first.compareTo(cutoff) < 0) {
       cutoff = first;
       earliest.tailSet(first, true).clear();
@@ -50,9 +51,9 @@ final class DueTimes {
   }
 
   /** Removes and returns a child that is due. */
-  Optional<String> poll(Instant now) {
+  Optional<Due> poll(Instant now) {
     return hasDue(now)
-        ? Optional.ofNullable(earliest.pollFirst()).map(Due::child)
+        ? Optional.ofNullable(earliest.pollFirst())
         : Optional.empty();
   }
 

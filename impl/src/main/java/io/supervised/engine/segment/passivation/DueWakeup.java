@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.passivation;
 
+import io.supervised.engine.segment.passivation.DueTimes.Due;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
@@ -45,21 +46,20 @@ public final class DueWakeup {
   /** Bounds how long the index of a released segment is retained. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
-  private static final int MAX_IN_FLIGHT = 256;
 
   private final OnDemandChildren children;
   private final Collection<HostedSegment> hosted;
   private final SegmentThreads threads;
   private final ChildHost host;
   private final Supplier<Instant> clock;
-  private final BooleanSupplier heapIsLow;
+  private final WakeLimit limit;
+  private final BooleanSupplier lacksMemory;
   private final Map<HostedSegment, PassivatedIndex> indexes = new ConcurrentHashMap<>();
 
   /** Children whose start has failed and was tried again in the current period. For the thread of the segments. */
   private final Set<String> retried = new HashSet<>();
 
   private long period = System.nanoTime();
-  private int activating;
   private boolean scanning;
   private int turn;
 
@@ -71,13 +71,14 @@ public final class DueWakeup {
   private final AtomicBoolean checksSoon = new AtomicBoolean();
 
   public DueWakeup(
-      OnDemandChildren children, SegmentHost segments, ChildHost host, BooleanSupplier heapIsLow) {
+      OnDemandChildren children, SegmentHost segments, ChildHost host, BooleanSupplier lacksMemory) {
     this.children = children;
+this.limit = children.unused().wakes;
     this.hosted = segments.held();
     this.threads = segments.threads();
     this.host = host;
     this.clock = host.deliveries().clock()::instant;
-    this.heapIsLow = heapIsLow;
+    this.lacksMemory = lacksMemory;
   }
 
   /** Creates the index of a segment that this node begins to hold. */
@@ -137,20 +138,22 @@ public final class DueWakeup {
       checkSoonIfImminent(now);
       return;
     }
-    int limit = !children.mayWake() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
+    boolean mayWake = children.mayWake();
+boolean exhausted = lacksMemory.getAsBoolean();
 
     threads.execute(() -> {
       indexes.keySet().retainAll(new HashSet<>(hosted));
       List<PassivatedIndex> open = new ArrayList<>(open());
       Collections.rotate(open, turn++); // no segment starves the others
-      scanNext(open.iterator(), now);
+      limit.update();
       for (PassivatedIndex index : open) {
-        while (activating < limit
-            && index.times().hasDue(now)
-            && index.segment().mayWrite()) {
-          activateIfDue(index, index.times().poll(now).orElseThrow(), now);
+        while (mayWake && index.segment().mayWrite()) {
+          Due due = index.poll(now, bean -> limit.hasPlace(bean, exhausted)).orElse(null);
+          if (due == null) { break; }
+          activateIfDue(index, due, now);
         }
       }
+      scanNext(open.iterator());
       nextCheck = indexes.values().stream()
           .map(PassivatedIndex::nextCheck)
           .reduce(Instant.MAX, BinaryOperator.minBy(Comparator.naturalOrder()));
@@ -160,8 +163,9 @@ public final class DueWakeup {
   }
 
   /** One segment at a time, which bounds the heap that scans take. */
-  private void scanNext(Iterator<PassivatedIndex> open, Instant now) {
+  private void scanNext(Iterator<PassivatedIndex> open) {
     assert threads.isCurrent();
+Instant now = clock.get();
     while (!scanning && open.hasNext()) {
       PassivatedIndex index = open.next();
       if (index.needsScan(now) && index.segment().mayWrite()) {
@@ -169,17 +173,18 @@ public final class DueWakeup {
         var unused = index.scan(now).whenComplete((read, failure) -> {
           scanning = false;
           if (failure == null && read) {
-            scanNext(open, now);
+            scanNext(open);
           }
         });
       }
     }
   }
 
-  private void activateIfDue(PassivatedIndex index, String child, Instant now) {
+  private void activateIfDue(PassivatedIndex index, Due due, Instant now) {
     assert threads.isCurrent();
     SegmentSupervisor supervisor = index.segment().supervisor();
-    activating++;
+    String child = due.child();
+limit.begin(child, due.bean());
     var unused = supervisor
         .resolving(child, false, () -> {
           ChildEntry entry = supervisor.known(child);
@@ -189,9 +194,9 @@ public final class DueWakeup {
               : CompletableFuture.completedFuture(true);
         })
         .whenComplete((done, failure) -> {
-          activating--;
+          limit.decided(child);
           if (failure != null || !done) {
-            index.postpone(child);
+            index.postpone(due);
           }
         });
   }

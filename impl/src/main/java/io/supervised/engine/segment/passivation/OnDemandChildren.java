@@ -1,5 +1,7 @@
 package io.supervised.engine.segment.passivation;
 
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.ChildSpec;
 import io.supervised.OverloadedException;
 import io.supervised.StartResult;
@@ -40,14 +42,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Starts an absent child when it is called, if its bean allows that, and ends children that have been idle for too
- * long. The holder of the name starts it, because calls go there first anyway: so the start is transparent to callers
+ * Starts an absent child when it is called, if its bean allows that. The holder of the name starts it, because calls go there first anyway: so the start is transparent to callers
  * and happens once. Thread-safe.
  */
 public final class OnDemandChildren {
 
-  /** The period of {@link #endUnused}. */
-  public static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
+  
 
   private final List<SupervisedBean> beans;
   private final ChildOperations operations;
@@ -57,6 +57,7 @@ public final class OnDemandChildren {
   private final UnaryOperator<String> localName;
   private final Executor blockingExecutor;
   private final Consumer<String> waitingCalls;
+  private final UnusedChildren unusedChildren;
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private final Set<String> loading = ConcurrentHashMap.newKeySet();
 
@@ -86,6 +87,7 @@ public final class OnDemandChildren {
         registry, beans, child -> candidates(child, any -> true).stream(), operations, states);
     this.localName = localName;
     this.blockingExecutor = blockingExecutor;
+this.unusedChildren = new UnusedChildren(beans, host, segments, inFlight, blockingExecutor);
   }
 
   /**
@@ -100,7 +102,7 @@ public final class OnDemandChildren {
       lookUp(child, called, inUnit);
       return true;
     } else if (passivatedSpec(child).isPresent()) {
-      if (mayTry(child)) {
+      if (!refusesToWake(child) && mayTry(child)) {
         var unused = segments
             .change(child, segment -> segment.wake(child, !inUnit)) // a unit may only look it up
             .thenRun(() -> inFlight.remove(child));
@@ -134,6 +136,18 @@ public final class OnDemandChildren {
             && begin(child, called, inUnit))) {
       blockingExecutor.execute(() -> waitingCalls.accept(child));
     }
+  }
+
+  /** A node at its memory limit still activates an existing child if it can passivate others for it. */
+  private boolean refusesToWake(String child) {
+    Optional<Problem> shortage = segments.memoryProblem().filter(any -> !host.room().admits(true) && !unusedChildren.isPassivating());
+    shortage.ifPresent(problem -> passivatedBean(child).ifPresent(bean -> refuseForMemory(child, bean, new OverloadedException(problem.message()))));
+    return shortage.isPresent();
+  }
+
+  /** It counts as an outage, so that a message or a step that needs the child uses up no attempt. */
+  private void refuseForMemory(String child, SupervisedBean bean, Throwable refusal) {
+    host.problems().startFailed(child, bean, FailureReason.OUTAGE.attachTo(refusal));
   }
 
   private boolean mayTry(String child) {
@@ -208,11 +222,8 @@ public final class OnDemandChildren {
               OperationLog.LOG.notStartedOnDemand(
                   child, String.valueOf(ChildOperations.reason(failure).getMessage()));
             } else if (result instanceof StartResult.Rejected rejected
-                && (rejected.why() instanceof OverloadedException
-                    || segments
-                        .entry(child)
-                        .filter(ChildEntry::isLegacyPassivation)
-                        .isPresent())) {
+                && rejected.why() instanceof OverloadedException) { refuseForMemory(child, bean, rejected.why());
+} else if (result instanceof StartResult.Rejected rejected && segments.entry(child).filter(ChildEntry::isLegacyPassivation).isPresent()) {
               host.problems().startFailed(child, bean, rejected.why());
             }
             inFlight.remove(child);
@@ -229,75 +240,6 @@ public final class OnDemandChildren {
         : OperationIds.firstCall(OperationIds.next());
   }
 
-  /** Whether a child of this node may be unused for too long. */
-  public boolean mayEnd() {
-    return beans.stream()
-        .flatMap(bean -> bean.policy().onDemand().stream())
-        .anyMatch(demand -> demand.idleTimeout().isPresent() || demand.isLimited());
-  }
-
-  /** Ends children that have been idle for too long or exceed their bean's limit; to be called periodically. */
-  public void endUnused() {
-    host.idleChildren().forEach(child -> endIf(child, LiveChild::isIdleTimeoutReached));
-    for (SupervisedBean bean : beans) {
-      bean.policy()
-          .onDemand()
-          .filter(OnDemand::isLimited)
-          .ifPresent(demand -> endSurplus(host.running(bean), demand.maxActive()));
-    }
-  }
-
-  private void endSurplus(List<LiveChild> active, int max) {
-    if (active.size() <= max) {
-      return;
-    }
-    long now = System.nanoTime();
-    active.stream()
-        .flatMap(Unused::of)
-        .sorted(Comparator.comparingLong(unused -> unused.since() - now))
-        .limit((long) active.size() - max)
-        .forEach(unused -> endIf(unused.child(), unused::isStill));
-  }
-
-  /** A child that has been idle since the given time. */
-  private record Unused(LiveChild child, long since) {
-
-    static Stream<Unused> of(LiveChild child) {
-      return child.idleSince().stream().mapToObj(since -> new Unused(child, since));
-    }
-
-    boolean isStill(LiveChild same) {
-      return same.idleSince().equals(OptionalLong.of(since));
-    }
-  }
-
-  /** Asynchronous, because many children may end at once. */
-  private void endIf(LiveChild child, Predicate<LiveChild> unused) {
-    String name = child.plan().name();
-    if (inFlight.add(name)) {
-      // later calls wait, and go to the next activation
-      var unusedStage = child
-          .holdForStop()
-          .thenComposeAsync(saved -> end(child, unused, saved), blockingExecutor)
-          .whenCompleteAsync(
-              (ended, failure) -> {
-                if (failure != null) {
-                  OperationLog.LOG.debugf(failure, "child '%s' is unused, and ends later", name);
-                }
-                inFlight.remove(name);
-                child.cancelStop();
-              },
-              blockingExecutor);
-    }
-  }
-
-  private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
-    String name = child.plan().name();
-    boolean passivate =
-        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent();
-    boolean losesNothing = saved || !passivate || child.life().hasNothingToRetain();
-    return losesNothing && unused.test(child) // a call may have begun before the hold
-        ? segments.change(name, segment -> segment.stopUnused(name, child.token(), passivate))
-        : CompletableFuture.completedStage(null);
-  }
+  /** The part that ends unused children. It shares {@link #inFlight}, so that no child starts while it is ending. */
+  public UnusedChildren unused() { return unusedChildren; }
 }

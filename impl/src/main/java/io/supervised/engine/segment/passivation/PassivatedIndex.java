@@ -1,5 +1,10 @@
 package io.supervised.engine.segment.passivation;
 
+import java.util.function.BinaryOperator;
+import io.supervised.engine.registry.StoredSpec;
+import static java.util.Objects.requireNonNull;
+import java.util.function.Predicate;
+import java.util.Comparator;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
@@ -37,6 +42,10 @@ final class PassivatedIndex implements PassivationListener {
   private final BiFunction<String, ChildEntry, Optional<Instant>> dueTime;
   private final Runnable changed;
   private final DueTimes times = new DueTimes();
+
+  /** The children that are due, by bean, so that those of a slow bean do not hold up the others. */
+  private final Map<String, DueTimes> overdue = new HashMap<>();
+
   private final Map<String, Integer> parked = new ConcurrentHashMap<>();
   private final Set<String> postponed = new HashSet<>();
   private boolean moreParked;
@@ -59,9 +68,21 @@ final class PassivatedIndex implements PassivationListener {
     return segment;
   }
 
-  DueTimes times() {
-    return times;
+  /** Removes and returns a due child of one of some beans. */
+  Optional<Due> poll(Instant now, Predicate<String> beans) {
+    while (times.hasDue(now)) {
+      Due due = times.poll(now).orElseThrow();
+      overdue.computeIfAbsent(due.bean(), first -> new DueTimes()).add(due);
+    }
+    for (Map.Entry<String, DueTimes> each : overdue.entrySet()) {
+      if (each.getValue().hasDue(now) && beans.test(each.getKey())) { return each.getValue().poll(now); }
+    }
+    return Optional.empty();
   }
+
+  private Optional<Due> dueOf(String child, ChildEntry entry) { return dueTime.apply(child, entry).map(time -> new Due(time, child, beanOf(entry))); }
+
+  private static String beanOf(ChildEntry entry) { return entry.storedSpec().map(StoredSpec::bean).orElse("").intern(); }
 
   Map<String, Integer> parked() {
     return parked;
@@ -69,7 +90,7 @@ final class PassivatedIndex implements PassivationListener {
 
   @Override
   public void passivated(String child, ChildEntry entry) {
-    dueTime.apply(child, entry).ifPresent(time -> add(new Due(time, child)));
+    dueOf(child, entry).ifPresent(this::add);
     written(child, entry);
   }
 
@@ -94,14 +115,15 @@ final class PassivatedIndex implements PassivationListener {
   }
 
   /** Offers a due child again that could not be activated. */
-  void postpone(String child) {
+  void postpone(Due due) {
+String child = due.child();
     assert threads.isCurrent();
     if (postponed.size() >= DueTimes.CAPACITY / 4) {
       startOverLater();
     } else if (postponed.add(child)) {
       threads.after(Backoff.OUTAGE.millis(), () -> {
         postponed.remove(child);
-        add(new Due(Instant.MIN, child));
+        add(new Due(Instant.MIN, child, due.bean()));
       });
     }
   }
@@ -123,16 +145,32 @@ final class PassivatedIndex implements PassivationListener {
 
   /** The time before which no child is due and no scan is needed. */
   Instant nextCheck() {
-    return outdated ? Instant.MIN : times.nextCheck();
+    return outdated ? Instant.MIN : overdue.values().stream().map(DueTimes::nextCheck).reduce(times.nextCheck(), BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
   boolean needsScan(Instant now) {
-    return outdated || times.needsRefill(now);
+    return outdated || times.needsRefill(now) || beanToRefill(now).isPresent();
+  }
+
+  private Optional<String> beanToRefill(Instant now) {
+    return overdue.entrySet().stream().filter(each -> each.getValue().needsRefill(now)).map(Map.Entry::getKey).findAny();
+  }
+
+  /** What a scan looks for: all times from one on, or those of one bean that have passed. */
+  private record Search(Due from, @Nullable String bean, Instant now) {
+
+    Instant lastRow() { return bean == null ? now.plus(LOOK_AHEAD) : now; }
+
+    boolean covers(Instant time) { return bean == null || !time.isAfter(now); }
+
+    boolean covers(ChildEntry entry) { return bean == null || bean.equals(beanOf(entry)); }
   }
 
   /** Reads the segment in the background, without its states, and completes with whether that has succeeded. */
   CompletionStage<Boolean> scan(Instant now) {
-    Due from = times.beginRefill(outdated);
+    String bean = outdated || times.needsRefill(now) ? null : beanToRefill(now).orElse(null);
+    DueTimes refilled = bean == null ? times : requireNonNull(overdue.get(bean));
+    Search search = new Search(refilled.beginRefill(outdated), bean, now);
     outdated = false;
     Map<String, ChildEntry> unwritten = new HashMap<>();
     segment.supervisor().forEachPassivated(unwritten::put);
@@ -141,12 +179,12 @@ final class PassivatedIndex implements PassivationListener {
             (entries, archive) -> {
               entries.putAll(unwritten);
               Optional<Instant> unread =
-                  archive.flatMap(rows -> addDueRows(rows, entries, from, now.plus(LOOK_AHEAD)));
-              return select(entries, from, unread);
+                  archive.flatMap(rows -> addDueRows(rows, entries, search));
+              return select(entries, search, unread.filter(search::covers));
             },
             found -> {
-              found.unread().ifPresent(times::cutOff);
-              found.due().forEach(this::add);
+              found.unread().ifPresent(refilled::cutOff);
+              found.due().forEach(refilled::add);
               changed.run();
               moreParked = false;
               found
@@ -171,24 +209,25 @@ final class PassivatedIndex implements PassivationListener {
    * @return the time of the first row that was not read
    */
   private Optional<Instant> addDueRows(
-      ArchiveReader archive, Map<String, ChildEntry> entries, Due from, Instant until) {
+      ArchiveReader archive, Map<String, ChildEntry> entries, Search search) {
     archive.forEachDue(segment.number, 0, (key, row) -> {
       if (ArchiveReader.covers(key)) {
         entries.putIfAbsent(key, row);
       }
       return !row.history().ticks().isEmpty() || row.parked() > 0 || row.dueMillis() <= 0;
     });
-    long first = from.time().isAfter(Instant.EPOCH) ? from.time().toEpochMilli() : 1;
+    Instant from = search.from().time();
+long first = from.isAfter(Instant.EPOCH) ? from.toEpochMilli() : 1;
     List<Long> added = new ArrayList<>();
     AtomicReference<@Nullable Instant> unread = new AtomicReference<>();
     archive.forEachDue(segment.number, first, (key, row) -> {
       long time = row.dueMillis();
-      if (time > until.toEpochMilli()
+      if (time > search.lastRow().toEpochMilli()
           || (added.size() > DueTimes.CAPACITY && time > added.get(added.size() - 1))) {
         unread.set(Instant.ofEpochMilli(time));
         return false;
       }
-      if (ArchiveReader.covers(key) && entries.putIfAbsent(key, row) == null && time > first) {
+      if (ArchiveReader.covers(key) && search.covers(row) && entries.putIfAbsent(key, row) == null && time > first) {
         added.add(time);
       }
       return true;
@@ -196,14 +235,9 @@ final class PassivatedIndex implements PassivationListener {
     return Optional.ofNullable(unread.get());
   }
 
-  private Found select(Map<String, ChildEntry> entries, Due from, Optional<Instant> unread) {
+  private Found select(Map<String, ChildEntry> entries, Search search, Optional<Instant> unread) {
     List<Due> due = entries.entrySet().stream()
-        .flatMap(
-            each -> dueTime
-                .apply(each.getKey(), each.getValue())
-                .map(time -> new Due(time, each.getKey()))
-                .stream())
-        .filter(each -> each.compareTo(from) >= 0)
+        .filter(each -> search.covers(each.getValue())).flatMap(each -> dueOf(each.getKey(), each.getValue()).stream()).filter(each -> each.compareTo(search.from()) >= 0 && search.covers(each.time()))
         .sorted()
         .limit(DueTimes.CAPACITY + 1) // the last one becomes the cutoff
         .toList();

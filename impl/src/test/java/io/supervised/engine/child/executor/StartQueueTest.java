@@ -52,7 +52,7 @@ class StartQueueTest {
 
   private Runnable add(String child) {
     Runnable start = () -> started.add(child);
-    queue.add(start);
+    queue.add(start, false);
     return start;
   }
 
@@ -74,6 +74,27 @@ class StartQueueTest {
 
     assertThat(started).containsExactly("a", "e", "d", "b", "c");
     assertThat(starts).noneMatch(queue::isPreferred);
+  }
+
+  @Test
+  void starts_wait_for_room_unless_they_are_called_stopped_or_need_none() {
+    ActivationRoom room = queue.room();
+    ActivationRoom.Share share = room.new Share();
+    room.limit(1, Long.MAX_VALUE);
+    List<Runnable> starts = Stream.of("first", "waiting", "called", "stopped").<Runnable>map(child -> () -> { share.resize(0); started.add(child); }).toList();
+    starts.forEach(start -> queue.add(start, true));
+    runAll();
+    queue.prefer(starts.get(2));
+    queue.exempt(starts.get(3));
+    add("singleton");
+    runAll();
+    assertThat(started).containsExactly("first", "called", "stopped", "singleton");
+
+    share.release();
+    samples.remove().run();
+    runAll();
+    assertThat(started).endsWith("waiting");
+    assertThat(room.used()).isZero();
   }
 
   @Test
@@ -142,8 +163,7 @@ class StartQueueTest {
     for (int i = 0; i < count; i++) {
       running.add(() -> {
         begun.incrementAndGet();
-        start.run();
-      });
+        start.run(); }, false);
     }
     await().atMost(SOON).untilAsserted(() -> assertThat(begun).hasValue(count));
   }

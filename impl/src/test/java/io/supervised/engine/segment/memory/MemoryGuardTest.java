@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.memory;
 
+import io.supervised.engine.child.executor.ActivationRoom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.segment.memory.HeapGauge.Level;
@@ -11,7 +12,7 @@ class MemoryGuardTest {
   private static final HeapReading A_TENTH_FREE = new HeapReading(900, 1000, 100, 1000, 9, 0);
 
   private long entries;
-  private final MemoryGuard guard = new MemoryGuard("a", 85, () -> false, () -> entries, () -> 0);
+  private final MemoryGuard guard = new MemoryGuard("a", 85, new ActivationRoom(), (bytes, urgent) -> false, () -> false, () -> entries, () -> 0);
 
   private Scope scope(Level level, long entryBytes) {
     entries = entryBytes;

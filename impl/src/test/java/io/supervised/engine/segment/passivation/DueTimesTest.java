@@ -23,7 +23,7 @@ class DueTimesTest {
     Map<String, Due> passivated = new HashMap<>();
     IntStream.range(0, 5 * DueTimes.CAPACITY)
         .forEach(number -> passivated.put(
-            "c" + number, new Due(Instant.ofEpochSecond(random.nextInt(seconds)), "c" + number)));
+            "c" + number, new Due(Instant.ofEpochSecond(random.nextInt(seconds)), "c" + number, "")));
     DueTimes times = new DueTimes();
     passivated.values().forEach(times::add);
 
@@ -36,7 +36,7 @@ class DueTimesTest {
           Due from = times.beginRefill(false);
           passivated.values().stream().filter(due -> due.compareTo(from) >= 0).forEach(times::add);
         }
-        times.poll(now).ifPresent(child -> {
+        times.poll(now).map(Due::child).ifPresent(child -> {
           assertThat(passivated.get(child).time()).isEqualTo(now);
           returned.add(child);
         });
@@ -49,15 +49,15 @@ class DueTimesTest {
   void unread_times_are_refilled_shortly_before_they_are_due_and_need_no_check_until_then() {
     Instant unread = Instant.ofEpochSecond(1_000);
     DueTimes times = new DueTimes();
-    times.add(new Due(unread.plusSeconds(1), "after an unread one"));
+    times.add(new Due(unread.plusSeconds(1), "after an unread one", ""));
     times.cutOff(unread);
-    times.add(new Due(unread, "among the unread ones"));
+    times.add(new Due(unread, "among the unread ones", ""));
 
     assertThat(times.hasDue(Instant.MAX)).isFalse();
     assertThat(times.nextCheck()).isBetween(unread.minusSeconds(60), unread.minusSeconds(1));
     assertThat(times.needsRefill(unread.minusSeconds(60))).isFalse();
     assertThat(times.needsRefill(unread.minusSeconds(1))).isTrue();
-    assertThat(times.beginRefill(false)).isEqualTo(new Due(unread, ""));
+    assertThat(times.beginRefill(false)).isEqualTo(new Due(unread, "", ""));
   }
 
   @Test
@@ -65,8 +65,8 @@ class DueTimesTest {
     DueTimes times = new DueTimes();
     assertThat(times.nextCheck()).isEqualTo(Instant.MAX);
 
-    times.add(new Due(Instant.ofEpochSecond(9), "late"));
-    times.add(new Due(Instant.ofEpochSecond(5), "early"));
+    times.add(new Due(Instant.ofEpochSecond(9), "late", ""));
+    times.add(new Due(Instant.ofEpochSecond(5), "early", ""));
 
     assertThat(times.nextCheck()).isEqualTo(Instant.ofEpochSecond(5));
   }

@@ -1,0 +1,126 @@
+package io.supervised.cdi.memory;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.supervised.engine.ClusterSupervisor;
+import java.util.Random;
+import io.supervised.ActivationFailedException;
+import java.util.Map;
+import java.util.stream.IntStream;
+import io.supervised.ReadOnly;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import jakarta.inject.Inject;
+import org.junit.jupiter.api.Tag;
+import java.util.ArrayList;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.supervised.SupervisedEntity;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.ChildContext;
+import java.util.List;
+import java.nio.file.Path;
+import io.supervised.Keep;
+import io.supervised.Entities;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.function.Consumer;
+import static org.awaitility.Awaitility.await;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import io.supervised.cdi.Application;
+import io.supervised.launcher.Launcher;
+
+/** A node with a small heap and no setting for it, in a JVM of its own. */
+@Tag("processes")
+@Tag("proves:heap")
+class HeapPressureTest {
+
+  private static final int SIZE = 100_000;
+
+  /** Their bytes exceed the heap. */
+  private static final int DOCUMENTS = 1_500;
+
+  @TempDir private Path store;
+
+  @SupervisedEntity
+  public static class Document {
+    @Inject ChildContext self;
+    @Keep byte[] content = {};
+    byte[] cache = {};
+
+    public void write(int bytes) { content = new byte[bytes]; new Random(1).nextBytes(content); }
+
+    public void fillCache(int bytes) { cache = new byte[bytes]; }
+
+    public void writeAndSchedule(int bytes) { write(bytes); self.schedule(Duration.ofMinutes(5), () -> write(0)); }
+
+    @ReadOnly
+    public int size() { return content.length + cache.length; }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"states, Serial", "caches, G1", "caches, Serial", "tasks, G1", "tasks, Serial", "garbage, G1", "garbage, Serial", "no store, G1", "no store, Serial"})
+  void the_node_stays_within_its_heap(String load, String collector) { run(load, collector, 128); }
+
+  @Test
+  @Tag("gate")
+  void idle_entities_make_room_for_new_ones() { run("states", "G1", 128); }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"G1", "Serial"})
+  void a_restart_activates_no_more_than_fits(String collector) {
+    run("roomy", collector, 2_048);
+    run("restart", collector, 160);
+  }
+
+  private void run(String load, String collector, int megabytes) {
+    Launcher.Result result = Launcher.jvm(HeapPressureTest.class, load, TestPorts.draw(), store)
+        .options("-Xmx" + megabytes + "m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1").run();
+    assertThat(result.exitCode()).as(result.output()).isZero();
+  }
+
+  public static void main(String[] arguments) {
+    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> { failure.printStackTrace(); Runtime.getRuntime().halt(1); });
+    String load = arguments[0];
+    ClusterSupervisor node = Application.start(Integer.parseInt(arguments[1]), load.equals("no store") ? Map.of() : Map.of("supervised.store.path", arguments[2]), Document.class).supervisor();
+    Entities<Document> documents = node.entities(Document.class);
+    switch (load) {
+      case "states" -> {
+        documents.get("with task").writeAndSchedule(0);
+        documents.get("with task").fillCache(1);
+        forEach(documents, DOCUMENTS, each -> each.write(SIZE));
+        forEach(documents, DOCUMENTS, each -> assertThat(each.size()).isEqualTo(SIZE));
+        assertThat(documents.get("with task").size()).as("its cache").isOne();
+      }
+      case "caches" -> forEach(documents, 2 * DOCUMENTS, each -> each.fillCache(SIZE));
+      case "tasks" -> assertRefusal(node, each -> each.writeAndSchedule(SIZE / 10));
+      case "no store" -> assertRefusal(node, each -> each.write(SIZE / 10));
+      case "garbage" -> {
+        List<byte[]> ofOthers = new ArrayList<>();
+        forEach(documents, 2 * DOCUMENTS, each -> {
+          ofOthers.add(new byte[SIZE]);
+          if (ofOthers.size() == 600) { ofOthers.clear(); }
+          each.write(1);
+        });
+      }
+      case "roomy" -> {
+        forEach(documents, DOCUMENTS, each -> each.write(SIZE / 2));
+        assertThat(node.countPassivatedChildren()).isZero();
+      }
+      case "restart" -> forEach(documents, DOCUMENTS, each -> assertThat(each.size()).isEqualTo(SIZE / 2));
+      default -> throw new IllegalArgumentException(load);
+    }
+    Runtime.getRuntime().halt(0);
+  }
+
+  private static void forEach(Entities<Document> documents, int count, Consumer<Document> call) {
+    IntStream.range(0, count).mapToObj(documents::get).forEach(call);
+  }
+
+  private static void assertRefusal(ClusterSupervisor node, Consumer<Document> call) {
+    Entities<Document> documents = node.entities(Document.class);
+    assertThatThrownBy(() -> forEach(documents, Integer.MAX_VALUE, call)).isInstanceOf(ActivationFailedException.class).hasMessageContaining("SUPV03330");
+    await().atMost(SOON).until(() -> node.problems().affectedByKind().containsKey("memory-low"));
+    assertThat(documents.get(0).size()).isPositive();
+  }
+}

@@ -1,0 +1,50 @@
+package io.supervised.engine.child.executor;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Estimates the heap that the active children take whose beans allow passivation, and holds the limits for their
+ * starts. It has no limit until one is set. Thread-safe.
+ */
+public final class ActivationRoom {
+
+  /** An active run of a workflow with a small state takes about this much, and a plain entity less. */
+  private static final int BYTES_PER_CHILD = 8 << 10;
+
+  /** The instance, the checkpoint, the entry and a write in flight each have a copy of the state. */
+  public static final int COPIES_OF_STATE = 4;
+
+  private final AtomicLong used = new AtomicLong();
+  private volatile long uncalledLimit = Long.MAX_VALUE;
+  private volatile long calledLimit = Long.MAX_VALUE;
+
+  /** The estimate in bytes. */
+  public long used() { return used.get(); }
+
+  /** Sets the estimates from which a start waits, without and with a caller. */
+  public void limit(long uncalled, long called) { uncalledLimit = uncalled; calledLimit = called; }
+
+  public boolean admits(boolean called) { return used() < (called ? calledLimit : uncalledLimit); }
+
+  /** What one activation takes. It is empty at first. */
+  public final class Share {
+    private long bytes;
+    private boolean released;
+
+    public synchronized long bytes() { return bytes; }
+
+    /** Has no effect after the release. */
+    public synchronized void resize(int stateBytes) {
+      set(released ? 0 : BYTES_PER_CHILD + (long) COPIES_OF_STATE * stateBytes);
+    }
+
+    public synchronized void release() { released = true; set(0); }
+
+    private void set(long next) {
+      if (next != bytes) { // most writes keep the size, and need not contend
+        used.addAndGet(next - bytes);
+        bytes = next;
+      }
+    }
+  }
+}
