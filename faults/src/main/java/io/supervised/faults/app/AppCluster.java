@@ -25,6 +25,7 @@ public final class AppCluster implements AutoCloseable {
   private final Map<String, String> settings;
   private final List<String> beans;
   private final List<AppProcess> started = new ArrayList<>();
+  private boolean jvmDefaults;
 
   /**
    * Starts no node yet.
@@ -38,6 +39,11 @@ public final class AppCluster implements AutoCloseable {
     this.settings = Map.copyOf(settings);
     this.beans = Stream.of(beans).map(Class::getName).toList();
     this.heapMegabytes = heapMegabytes;
+  }
+
+  /** Gives later nodes the collector and the compilers that the JVM chooses, instead of those for a quick start. */
+  public void keepJvmDefaults() {
+    jvmDefaults = true;
   }
 
   /** Starts a node with additional settings, and returns before it has joined. */
@@ -56,7 +62,9 @@ public final class AppCluster implements AutoCloseable {
     properties.put("supervised.node.name", name);
 
     Path log = Files.createDirectories(folder).resolve(name + ".log");
-    Launcher launcher = Launcher.quickJvm(AppNode.class, beans)
+    Launcher launcher =
+        jvmDefaults ? Launcher.jvm(AppNode.class, beans) : Launcher.quickJvm(AppNode.class, beans);
+    launcher
         .options(
             "-Xmx" + heapMegabytes + "m",
             "-XX:+ExitOnOutOfMemoryError",
