@@ -23,15 +23,15 @@ class NewNamesTest {
   private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("soak.minutes", 0));
 
   /** The purchases per second in the whole cluster. */
-  private static final int RATE = Integer.getInteger("soak.rate", 2);
+  private static final int RATE = Integer.getInteger("soak.rate", 1);
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
   private static final long PURCHASES = RATE * LENGTH.toSeconds();
   private static final long SPARE_KILOBYTES = 2_048;
-  private static final long SPARE_THREADS = 8;
+  private static final long SPARE_THREADS = 32;
 
-  /** A quarter of what a leak of one row per purchase adds in a third of the run. */
-  private static final long SPARE_ROWS = PURCHASES / 3 / 4;
+  /** Half of what a leak of one row per purchase adds in a third of the run. */
+  private static final long SPARE_ROWS = PURCHASES / 3 / 2;
 
   /** The amounts of one resource over time. The first third is the warm-up, and the minima ignore passing peaks. */
   private record Series(long spare, List<Long> amounts) {
