@@ -49,6 +49,11 @@ public interface ChildActivation {
    */
   Optional<Instant> lastRestore();
 
+  /** {@return the highest format level that all members support} It never falls while the cluster runs. */
+  default int formatLevel() {
+    throw new UnsupportedOperationException("formatLevel");
+  }
+
   /** {@return the class of the bean, and not a subclass that the container has generated} */
   default Class<?> beanClass() {
     throw new UnsupportedOperationException("beanClass");

@@ -1,10 +1,14 @@
 package io.supervised.lock;
 
+import io.supervised.AfterRestore;
 import io.supervised.ChildContext;
 import io.supervised.Durability;
 import io.supervised.Keep;
+import io.supervised.Receive;
 import io.supervised.Supervised;
+import io.supervised.Supervisor;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,11 +39,23 @@ public class RateLimitChild {
   /** Bounds the delay that callers cause who are given a time and never return. */
   private static final long MAX_SPREAD = TimeUnit.MINUTES.toNanos(5);
 
+  /** How long a limit outlasts its periods, so that one in occasional use is not created for each permit. */
+  private static final long LINGER = TimeUnit.MINUTES.toNanos(1);
+
+  /** The name and the message of the only reminder. */
+  private static final String END = "end";
+
+  /** A node of a lower format level has no method for the reminder. */
+  private static final int REMINDER_LEVEL = 7;
+
   /** A number of permits, of which the last was granted at that time since 1970. */
   record Grants(long time, int count) {}
 
   @Inject
   ChildContext self;
+
+  @Inject
+  Supervisor supervisor;
 
   /** The recent grants for each period, the oldest first. */
   @Keep
@@ -79,6 +95,34 @@ public class RateLimitChild {
     long delay = untilFree + (spread > Math.max(MAX_SPREAD, 2 * period) ? 0 : Math.max(0, spread));
     lastReturns.put(period, now + delay);
     return delay;
+  }
+
+  /** If the limit is passivated without the reminder, the node activates it again once the level allows one. */
+  @AfterRestore
+  void scheduleEnd() {
+    if (supervisor.currentActivation().orElseThrow().formatLevel() >= REMINDER_LEVEL) {
+      self.remind(END, Duration.ofNanos(byPeriod.isEmpty() ? LINGER : untilEnd()), END);
+    }
+  }
+
+  /** A request that arrives during the termination waits, and then reaches a new limit. */
+  @Receive
+  void endIfUnused(String reminder) {
+    long left = untilEnd();
+    if (left > 0) {
+      self.remind(END, Duration.ofNanos(left), END);
+    } else {
+      supervisor.terminateChild(self.name());
+    }
+  }
+
+  private long untilEnd() {
+    long end = byPeriod.entrySet().stream()
+        .flatMapToLong(each ->
+            each.getValue().stream().mapToLong(grants -> grants.time() + each.getKey() + LINGER))
+        .max()
+        .orElse(0);
+    return Math.max(0, end - now());
   }
 
   private void grant(List<Grants> recent, long now, long period) {

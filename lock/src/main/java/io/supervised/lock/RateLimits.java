@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Cluster-wide rate limits by name. Names need not be declared. A name counts its permits separately for each period,
- * so it can have one quota per second and another per day. Thread-safe.
+ * so it can have one quota per second and another per day. A limit is deleted once the periods of all its permits have
+ * passed, so each user or address can have its own. Thread-safe.
  *
  * <pre>{@code
  * @Inject RateLimits limits;

@@ -3,11 +3,16 @@ package io.supervised.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildContext;
+import io.supervised.Supervisor;
+import io.supervised.spi.ChildActivation;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
@@ -21,14 +26,37 @@ class RateLimitChildTest {
   private static final long SECOND = 1_000_000_000;
 
   private final RateLimitChild limit = new RateLimitChild();
+  private final List<List<Object>> reminders = new ArrayList<>();
+  private int formatLevel;
   private long now;
 
   @SuppressWarnings("UnnecessaryAssignment") // there is no container
   RateLimitChildTest() {
-    limit.self = (ChildContext) Proxy.newProxyInstance(
-        getClass().getClassLoader(),
-        new Class<?>[] {ChildContext.class},
-        (proxy, method, arguments) -> Instant.parse("2030-01-01T00:00:00Z").plusNanos(now));
+    limit.self = stub(
+        ChildContext.class,
+        (proxy, method, arguments) -> method.getName().equals("remind")
+            ? reminders.add(List.of(arguments))
+            : Instant.parse("2030-01-01T00:00:00Z").plusNanos(now));
+    ChildActivation activation =
+        stub(ChildActivation.class, (proxy, method, arguments) -> formatLevel);
+    limit.supervisor =
+        stub(Supervisor.class, (proxy, method, arguments) -> Optional.of(activation));
+  }
+
+  private static <T> T stub(Class<T> type, InvocationHandler answers) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+  }
+
+  @Test
+  void the_reminder_is_set_only_if_all_members_can_receive_it() {
+    formatLevel = 6;
+    limit.scheduleEnd();
+    assertThat(limit.acquire(1, SECOND)).isZero();
+    assertThat(reminders).isEmpty();
+
+    formatLevel = 7;
+    limit.scheduleEnd();
+    assertThat(reminders).containsExactly(List.of("end", Duration.ofSeconds(61), "end"));
   }
 
   @ParameterizedTest

@@ -55,6 +55,11 @@ record CurrentActivation(LiveChild live, NodeWiring node) implements ChildActiva
   }
 
   @Override
+  public int formatLevel() {
+    return node.formats.level();
+  }
+
+  @Override
   public Class<?> beanClass() {
     return live.bean().type();
   }

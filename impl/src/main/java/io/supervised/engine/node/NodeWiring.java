@@ -50,6 +50,7 @@ import io.supervised.engine.node.probe.NodeFaults;
 import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
+import io.supervised.engine.node.recovery.RateLimitSweep;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
 import io.supervised.engine.node.schedule.TaskTimer;
@@ -324,6 +325,7 @@ public final class NodeWiring {
     host.deliveries().lookUpIn(new ReceiverDirectory(names.beans(), directory, lookup, localName));
     host.deliveries().deliverEventsTo(plan.subscriptions().durable());
     host.deliveries().observerTurns().askOtherNodes(survey::mayBeObserving);
+    sweepRateLimits();
     StrandedMessages stranded = new StrandedMessages(loop::state, names, registry);
     host.deliveries().includeStranded(stranded::problem);
     lifecycle.everyBlocking(StrandedMessages.INTERVAL, stranded::check);
@@ -405,6 +407,14 @@ public final class NodeWiring {
       health.watchCertificate("transport", tls.context());
     }
     return health;
+  }
+
+  private void sweepRateLimits() {
+    if (plan.beans().stream().anyMatch(bean -> bean.name().equals(RateLimitSweep.BEAN))) {
+      RateLimitSweep sweep =
+          new RateLimitSweep(segments, registry, formats, host.deliveries().clock());
+      lifecycle.everyBlocking(RateLimitSweep.INTERVAL, sweep::proceed);
+    }
   }
 
   private ChildHost childHost(LeaseGate gate, ChildReporter reporter) {
