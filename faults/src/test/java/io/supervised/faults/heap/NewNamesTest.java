@@ -52,7 +52,7 @@ class NewNamesTest {
   @Test
   void heap_threads_and_rows_level_off() throws Exception {
     try (Shop shop = new Shop("new-names")) {
-      shop.start(shortRetention());
+      shop.start(settings());
       for (int node = 0; node < Shop.NODES; node++) {
         shop.nodes()
             .get(node)
@@ -72,8 +72,10 @@ class NewNamesTest {
     }
   }
 
-  private static Map<String, String> shortRetention() {
+  private static Map<String, String> settings() {
     Map<String, String> settings = new HashMap<>(Map.of("supervised.names.remember-ended", "10s"));
+    // On a busy machine, the full collection of a measurement outlasts the default lease.
+    settings.put("supervised.lease.duration", "8s");
     for (String entity : List.of("checkout", "visit", "supervised-unit-key")) {
       settings.put("supervised.bean." + entity + ".passivate-after", "5s");
       settings.put("supervised.bean." + entity + ".expire-after", "30s");
