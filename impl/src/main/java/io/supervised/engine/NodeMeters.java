@@ -59,12 +59,12 @@ public final class NodeMeters {
 
   private Map<String, LossReport> limits() {
     return running
-        .map(node -> node.calls.load())
-        .map(load -> Map.of(
+        .map(node -> node.calls.admission())
+        .map(admission -> Map.of(
             "deadline",
-            load.lackingTime(),
+            admission.lackingTime(),
             "call-memory",
-            load.lackingMemory(),
+            admission.lackingMemory(),
             "send-queue",
             SocketQueues.OVERFLOWS))
         .orElse(Map.of());
@@ -77,7 +77,7 @@ public final class NodeMeters {
 
   /** The estimated bytes of this node's unanswered calls. */
   public long callBytes() {
-    return running.map(node -> node.calls.load().memory().used()).orElse(0L);
+    return running.map(node -> node.calls.admission().usedBytes()).orElse(0L);
   }
 
   /** Replaces the observer. */

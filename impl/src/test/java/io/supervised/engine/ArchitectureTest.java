@@ -165,6 +165,35 @@ class ArchitectureTest {
             ".operator.UnitDecision");
   }
 
+  /** Three classes ask for decisions, and the outbox for an exemption. The others describe calls or connect parts. */
+  @ArchTest
+  static void only_listed_classes_use_the_admission(JavaClasses classes) {
+    var admission = resideInAPackage(ENGINE + ".call.admission");
+    assertThat(classes.that(admission).stream()
+            .flatMap(type -> type.getDirectDependenciesToSelf().stream())
+            .map(dependency -> dependency.getOriginClass())
+            .filter(not(admission))
+            .map(type -> type.getName().substring(ENGINE.length()).replaceFirst("\\$.*", "")))
+        .containsOnly(
+            ".call.OutgoingCalls",
+            ".call.IncomingCalls",
+            ".call.IncomingCall",
+            ".call.CallOutbox",
+            ".call.PendingCall",
+            ".call.LocalCallContext",
+            ".call.CallExchange",
+            ".NodeMeters");
+  }
+
+  @ArchTest
+  static final ArchRule the_limits_of_the_admission_are_hidden = classes()
+      .that()
+      .resideInAPackage(ENGINE + ".call.admission")
+      .and()
+      .arePublic()
+      .should()
+      .haveNameMatching(".*[.$](Admission|Outgoing|Ticket|Decision|CallKind|CallSize)");
+
   @ArchTest
   static final ArchRule packages_form_no_cycle =
       slices().matching(ENGINE + ".(**)").should().beFreeOfCycles();

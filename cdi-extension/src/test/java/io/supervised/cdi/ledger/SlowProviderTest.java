@@ -174,10 +174,11 @@ class SlowProviderTest {
   @Test
   void waiting_calls_are_limited_in_bytes_and_leave_room_for_other_entities() {
     block("full");
-    String document = "x".repeat(1_000_000); // shared, but counted for each call
+    String document = "x".repeat(1_000_000);
     List<CompletableFuture<Integer>> calls = new ArrayList<>();
     while (calls.size() <= Runtime.getRuntime().maxMemory() / 8 / document.length() + 2) {
-      calls.add(jobs.child("full").callAsync(job -> job.add(document)).toCompletableFuture());
+      String distinct = new String(document); // it counts in full, but shares the characters
+      calls.add(jobs.child("full").callAsync(job -> job.add(distinct)).toCompletableFuture());
     }
 
     assertThat(calls.get(calls.size() - 1))

@@ -7,13 +7,13 @@ import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.PeerSessions.Session;
+import io.supervised.engine.call.admission.Admission;
 import io.supervised.engine.call.frame.CallFrame;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.call.frame.Envelope;
 import io.supervised.engine.call.frame.FrameCodec;
 import io.supervised.engine.call.frame.RefusalReason;
-import io.supervised.engine.call.load.NodeLoad;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.call.log.CallLog;
@@ -48,7 +48,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private final ChildLocations cluster;
   private final Codec codec;
 
-  private final NodeLoad load = new NodeLoad(ByteBudget.quarterOfHeap());
+  private final Admission admission;
   private final CallOutcomes outcomes;
   private final PeerSessions sessions;
   private final IncomingCalls incoming;
@@ -84,12 +84,21 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       LongSupplier clock) {
     this.cluster = cluster;
     this.codec = codec;
+    this.admission = new Admission(ByteBudget.quarterOfHeap(), cluster, clock);
     this.outcomes = new CallOutcomes(codec, cluster);
     this.sessions =
         new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
 
     LocalCallContext local = new LocalCallContext(
-        cluster, children, chains, codec, outcomes, load, scheduler, clock, options.propagation());
+        cluster,
+        children,
+        chains,
+        codec,
+        outcomes,
+        admission,
+        scheduler,
+        clock,
+        options.propagation());
     this.incoming = new IncomingCalls(local);
     CallPlans plans = new CallPlans(List.copyOf(beans), options.deadline());
     this.streams = new CallStreams(local, sessions, incoming, plans);
@@ -114,8 +123,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return sessions.send(to, frame);
   }
 
-  public NodeLoad load() {
-    return load;
+  public Admission admission() {
+    return admission;
   }
 
   public CallRouter router() {
@@ -251,7 +260,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             request.type(),
             request.method(),
             guard -> codec.decode(bytes, 0, bytes.length, "argument", guard),
-            NodeLoad.CALL_BYTES + bytes.length,
+            bytes.length,
             request.deadline(),
             request.chain(),
             CallHeaders.decode(request.context()),

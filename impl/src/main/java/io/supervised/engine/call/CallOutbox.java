@@ -52,7 +52,7 @@ final class CallOutbox {
    * What the outboxes of a node have in common. Most calls allocate an outbox, so it holds these in one field.
    *
    * @param outboxes by child; an outbox removes itself when it retires
-   * @param capacity the maximum number of calls in one outbox
+   * @param capacity the maximum number of calls in one outbox, which only units of work that hold locks exceed
    */
   record Shared(
       Map<String, CallOutbox> outboxes,
@@ -77,7 +77,7 @@ final class CallOutbox {
   synchronized boolean add(PendingCall call) {
     if (retired) {
       return false;
-    } else if (size() >= shared.capacity) {
+    } else if (size() >= shared.capacity && !call.kind().holdsLocks()) {
       throw CallLog.LOG.tooManyInFlight(child, shared.capacity);
     }
     long number = shared.streams.nextNumber();

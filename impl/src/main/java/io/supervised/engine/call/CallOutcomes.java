@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.OverloadedException;
 import io.supervised.SerializationException;
 import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.RefusalReason;
@@ -93,7 +94,7 @@ record CallOutcomes(Codec codec, ChildLocations cluster) {
     return failure(() -> switch (reason) {
       case OVERLOADED ->
         switch (detail) {
-          case IncomingCalls.LACKS_TIME -> CallLog.LOG.lacksTime(child, timeout(call));
+          case IncomingCalls.LACKS_TIME -> lacksTime(call);
           case IncomingCalls.LACKS_MEMORY -> CallLog.LOG.lacksMemory(child, node);
           default -> CallLog.LOG.mailboxFull(child, node);
         };
@@ -112,6 +113,11 @@ record CallOutcomes(Codec codec, ChildLocations cluster) {
       case UNKNOWN_KIND, UNKNOWN -> CallLog.LOG.incompatibleVersion(child, node, detail);
       case NOT_HERE, NO_LEASE, ELSEWHERE -> new IllegalStateException(reason + " is tried again");
     });
+  }
+
+  /** Most calls end so under overload. The logger does not create the exception, as it would resolve each stack frame. */
+  private static OverloadedException lacksTime(PendingCall call) {
+    return new OverloadedException(CallLog.LOG.lacksTime(call.child(), timeout(call)));
   }
 
   Outcome nodeLost(PendingCall call, NodeId host) {

@@ -9,9 +9,11 @@ import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.call.IncomingCalls.CallKey;
+import io.supervised.engine.call.admission.CallKind;
+import io.supervised.engine.call.admission.Decision;
+import io.supervised.engine.call.admission.Ticket;
 import io.supervised.engine.call.contract.MethodContract;
 import io.supervised.engine.call.frame.RefusalReason;
-import io.supervised.engine.call.load.ServiceTimes;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.RecordMethods;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -36,7 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,15 +48,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class IncomingCall implements Delivery, EarlyCalls.Held {
 
-  /**
-   * An expired call leaves its mailbox this much later, so that its refusal does not race with its caller's timeout.
-   */
-  private static final long EXPIRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  private enum Progress {
-    WAITING,
+  /** Where the call is. It may skip states, and goes back only from {@code SET_ASIDE} to {@code QUEUED}. */
+  private enum State {
+    /** It is not yet in a mailbox, or has entered one without admission, so that no sweep sheds it. */
+    ARRIVED,
+    /** The start limit has made it wait. */
+    AWAITING_START,
+    QUEUED,
+    /** It waits for a background slot, while other calls pass it. */
+    SET_ASIDE,
     BEGUN,
-    ANSWERED
+    ANSWERED;
+
+    boolean precedes(State other) {
+      return compareTo(other) < 0;
+    }
+  }
+
+  /** How the call is ordered among the others in its mailbox. */
+  private enum Order {
+    /** It yields to no call. */
+    FIXED,
+    /** It may yield to the calls of units of work. */
+    IN_TURN,
+    /** It may yield to reads too. */
+    YIELDING_WRITE,
+    /** It passes the writes that yield. */
+    PASSING_READ,
+    /** It needs no turn. */
+    CONCURRENT
   }
 
   private final IncomingCalls node;
@@ -64,27 +85,18 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   private final ReplyTo replyTo;
   final CallKey key;
   final boolean remote;
-  private final AtomicReference<Progress> progress = new AtomicReference<>(Progress.WAITING);
+  private final Ticket ticket;
+  private final AtomicReference<State> state = new AtomicReference<>(State.ARRIVED);
 
   // Set once, before the child has the call.
   private Class<?> bean = Object.class;
   private @Nullable SupervisedBean receiver;
-  private boolean unknownMethod;
-  private @Nullable Method method; // null for a reliable message, whose content selects it
+  private @Nullable Target target; // null for a reliable message or an unknown method
   private @Nullable CallIdentity identity;
   private @Nullable JoinedCall joined;
-  private boolean beginsUnit;
-  private boolean reorderable;
-  private boolean reads;
-  private long queuedAt;
-  private boolean first; // it may have created its entity, so it is not refused for load
-  private volatile boolean concurrent;
-  private volatile boolean queued;
+  private volatile Order order = Order.FIXED;
 
-  volatile boolean awaitsStart;
-  private volatile boolean setAside;
-  private long begunAt;
-
+  /** Set by the deadlock detection, in any state. */
   private volatile boolean overtakes;
 
   IncomingCall(IncomingCalls node, Arrival arrival, ReplyTo replyTo) {
@@ -94,6 +106,16 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     this.replyTo = replyTo;
     this.remote = !arrival.caller().equals(node.cluster.self());
     this.key = new CallKey(arrival.caller(), arrival.id());
+    String child = arrival.child();
+    CallKind kind = LocalCallContext.kindOf(child, arrival.method(), arrival.headers(), false);
+    this.ticket = remote
+        ? local.admission().remoteTicket(child, kind, arrival.deadline(), arrival.size())
+        : local.admission().localTicket(child, kind, arrival.deadline());
+  }
+
+  /** Enters a state unless the call has reached it or a later one, and returns the state before. */
+  private State advanceTo(State next) {
+    return state.getAndAccumulate(next, (from, to) -> from.precedes(to) ? to : from);
   }
 
   @Override
@@ -110,10 +132,8 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     joined = arrival.headers().joined();
     receiver = child.bean();
     bean = child.bean().type();
-    BeanMethods methods = node.methodsOf(bean);
-    Target target = methods.find(arrival.type(), arrival.method());
-    if (target == null && !methods.accepts(arrival.type(), arrival.method(), arrival.headers())) {
-      unknownMethod = true;
+    target = node.methodsOf(bean).find(arrival.type(), arrival.method());
+    if (isUnknownMethod()) {
       if (isForeign()) {
         // The decision to move the child may block, and no later call must overtake it.
         child.enqueue(this);
@@ -122,23 +142,35 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
       }
       return;
     }
-    method = target == null ? null : target.method();
     identity = arrival.headers().identity();
-    beginsUnit = target != null && target.beginsUnit();
-    concurrent = identity == null && joined == null && target != null && target.concurrent();
+    order = orderIn(child.bean());
     if (LocalCallContext.isInternal(arrival.child())) {
       child.enqueue(this);
-      return;
-    }
-    reorderable = target != null && isReorderable(target, child.bean());
-    reads = target != null && target.mode().readOnly() && identity == null;
-    first = child.markCalled();
-    if (first || fitsBehind(child.waiting())) {
-      queuedAt = local.now();
+    } else if (obey(ticket.decideEntry(calledMethod(), child.markCalled(), child.waiting()))) {
       child.enqueue(this);
-      queued = true;
+      advanceTo(State.QUEUED);
       node.sweeper.schedule();
     }
+  }
+
+  private boolean isUnknownMethod() {
+    return target == null
+        && !node.methodsOf(bean).accepts(arrival.type(), arrival.method(), arrival.headers());
+  }
+
+  private @Nullable Method calledMethod() {
+    return target == null ? null : target.method();
+  }
+
+  private Order orderIn(SupervisedBean called) {
+    if (target != null && target.concurrent() && identity == null && joined == null) {
+      return Order.CONCURRENT;
+    } else if (LocalCallContext.isInternal(arrival.child())) {
+      return Order.FIXED;
+    } else if (target == null || !isReorderable(target, called)) {
+      return Order.IN_TURN;
+    }
+    return target.mode().readOnly() && identity == null ? Order.PASSING_READ : Order.YIELDING_WRITE;
   }
 
   /** Only a child whose writes keep the turn until their commit gains from another order. */
@@ -146,24 +178,25 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     return arrival.blocking()
         && joined == null
         && (identity == null || identity instanceof CallIdentity.Keyed)
-        && !(beginsUnit || target.mode().pipelined() || RecordMethods.declares(method))
+        && !(target.beginsUnit()
+            || target.mode().pipelined()
+            || RecordMethods.declares(calledMethod()))
         && called.state().filter(StateRules::replicatesEachCall).isPresent();
   }
 
   @Override
   public boolean passesWrites() {
-    return reorderable && reads;
+    return order == Order.PASSING_READ;
   }
 
   @Override
   public boolean yieldsToReads() {
-    return reorderable && yieldsToUnits();
+    return order == Order.YIELDING_WRITE && yieldsToUnits();
   }
 
-  /** The calls that pass this one must not use up its deadline. */
   @Override
   public boolean yieldsToUnits() {
-    return arrival.blocking() && local.now() - queuedAt < (arrival.deadline() - queuedAt) / 10;
+    return arrival.blocking() && order != Order.FIXED && ticket.hasTimeToYield();
   }
 
   @Override
@@ -171,49 +204,36 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     return !arrival.blocking();
   }
 
-  /** Refuses the call unless the node has memory for it behind that many others. */
-  boolean fitsBehind(int waiting) {
-    boolean fits = !remote || node.load.admits(arrival.child(), waiting, arrival.size());
-    if (!fits) {
-      refused(RefusalReason.OVERLOADED, IncomingCalls.LACKS_MEMORY);
-    }
-    return fits;
+  boolean passesStartLimit() {
+    return ticket.passesStartLimit(!arrival.chain().isEmpty());
   }
 
-  /** Refuses a waiting call that can no longer finish in time, and returns whether it is one. */
+  /** Returns whether the call may start its child. Otherwise it has been refused, or must ask again. */
+  boolean askToStart() {
+    return obey(ticket.decideStart(state.get() == State.AWAITING_START));
+  }
+
+  /** Refuses a waiting call that cannot finish in time, and returns whether it is answered. */
   boolean shedIfLate(long now) {
-    long deadline = arrival.deadline();
-    if (now - deadline >= EXPIRY_DELAY_NANOS) {
-      if (isMeasured()) {
-        node.serviceTimes.expired(requireNonNull(method), queuedAt, deadline, now);
-      }
-      refuseUnlessBegun(RefusalReason.EXPIRED, IncomingCalls.FROM_MAILBOX);
-    } else if (setAside && deadline - now < (deadline - queuedAt) / 10) {
-      // Its sender learns that it has not run.
-      refuseUnlessBegun(RefusalReason.OVERLOADED, IncomingCalls.LACKS_TIME);
-    } else if (isMeasured()
-        && !first
-        && node.serviceTimes.isTooLate(requireNonNull(method), queuedAt, deadline, now)) {
-      shed();
-    }
+    obey(ticket.decideStay(state.get() == State.SET_ASIDE, now));
     return isAnswered();
   }
 
-  /** A message is useful even if it ends late, and a unit has invested in its later calls. */
-  private boolean isMeasured() {
-    return method != null
-        && (joined == null || joined.opens())
-        && !LocalCallContext.isInternal(arrival.child());
-  }
-
-  void shed() {
-    node.load.lackingTime().add(arrival.child(), 1);
-    refuseUnlessBegun(RefusalReason.OVERLOADED, IncomingCalls.LACKS_TIME);
+  /** Carries out a decision, and returns whether it admits the call. */
+  private boolean obey(Decision decision) {
+    if (decision == Decision.WAIT) {
+      advanceTo(State.AWAITING_START);
+    } else if (decision != Decision.ADMIT) {
+      refuseUnlessBegun(
+          decision == Decision.EXPIRED ? RefusalReason.EXPIRED : RefusalReason.OVERLOADED,
+          IncomingCalls.detailOf(decision));
+    }
+    return decision == Decision.ADMIT;
   }
 
   @Override
   public boolean isAnswered() {
-    return progress.get() == Progress.ANSWERED;
+    return state.get() == State.ANSWERED;
   }
 
   @Override
@@ -223,12 +243,14 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
 
   @Override
   public void markSetAside() {
-    setAside = true;
+    if (order != Order.FIXED) { // a fixed call has no admission, and is not shed
+      advanceTo(State.SET_ASIDE);
+    }
   }
 
   /** The request bypasses the mailbox, whose calls may be waiting for its effect. */
   private void request(Callee child) {
-    progress.set(Progress.BEGUN);
+    advanceTo(State.BEGUN);
     CompletionStage<String> answer =
         child.request((String) requireNonNull(arrival.arguments().apply(fields -> {})[0]));
     if (answer == null) {
@@ -277,7 +299,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
 
   @Override
   public Optional<Method> method() {
-    return Optional.ofNullable(method);
+    return Optional.ofNullable(calledMethod());
   }
 
   /**
@@ -328,7 +350,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     }
     Rollout rollout = local.rolloutFor(arrival.child());
     if (rollout.isForeign(writer())
-        && !RecordMethods.declares(method)
+        && !RecordMethods.declares(calledMethod())
         && local.children().host().orElseThrow().hasUnknownValues(arrival.child())) {
       passOn(Gap.RETAINED_VALUES, "unknown fields in the state");
     }
@@ -337,12 +359,12 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   }
 
   private void checkContract(String contract) {
-    Target target = requireNonNull(node.methodsOf(bean).find(arrival.type(), arrival.method()));
-    target
+    Target called = requireNonNull(target);
+    called
         .gaps()
         .computeIfAbsent(contract, first -> MethodContract.gaps(bean, arrival.method(), contract))
         .forEach((gap, difference) -> {
-          String what = bean.getName() + "." + target.method().getName() + "() " + difference;
+          String what = bean.getName() + "." + called.method().getName() + "() " + difference;
           passOn(gap, what);
           if (gap == Gap.UNREADABLE) { // this node does not know the caller's release yet
             throw new OtherReleaseException(what, false);
@@ -377,12 +399,12 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   public boolean countsAsUse() {
     return identity instanceof CallIdentity.Watched watched
         ? watched.version().isEmpty()
-        : !RecordMethods.declares(method);
+        : !RecordMethods.declares(calledMethod());
   }
 
   @Override
   public boolean isConcurrent() {
-    return concurrent;
+    return order == Order.CONCURRENT;
   }
 
   @Override
@@ -407,18 +429,14 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
 
   @Override
   public void perform(Instance instance) {
-    begunAt = local.now();
-    setAside = false;
-    if (begunAt - arrival.deadline() >= 0) {
-      refuse(Refusal.EXPIRED);
-      return;
-    } else if (shedIfLate(begunAt)) {
+    state.compareAndSet(State.SET_ASIDE, State.QUEUED);
+    if (isAnswered() || !obey(ticket.decideRun())) {
       return;
     }
-    Method called = method;
+    Method called = calledMethod();
     @Nullable Object[] arguments;
     try {
-      if (unknownMethod) {
+      if (isUnknownMethod()) {
         passOn(Gap.UNREADABLE, bean.getName() + " lacks the method or its type");
         refused(RefusalReason.WRONG_TYPE, bean.getName());
         return;
@@ -433,7 +451,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
       refuseFor(other);
       return;
     } catch (SerializationException | IllegalArgumentException unreadable) {
-      if (method == null) {
+      if (target == null) {
         threw(unreadable); // unlike a refusal, this counts towards parking
       } else {
         refused(RefusalReason.UNREADABLE, String.valueOf(unreadable.getMessage()));
@@ -441,7 +459,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
       return;
     }
     // In this order, because a closing node abandons the calls that have begun.
-    if (progress.compareAndSet(Progress.WAITING, Progress.BEGUN) && node.mayBegin(arrival)) {
+    if (advanceTo(State.BEGUN).precedes(State.BEGUN) && node.mayBegin(arrival)) {
       run(instance, called, arguments);
     } else {
       refuse(Refusal.NOT_HERE);
@@ -472,7 +490,7 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
 
   /** Identifies the execution in a {@link CallChains}. */
   Object execution() {
-    return concurrent ? this : arrival.child();
+    return isConcurrent() ? this : arrival.child();
   }
 
   private @Nullable Object invoke(Instance instance, Method called, @Nullable Object[] arguments)
@@ -522,41 +540,39 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
   }
 
   void refuseUnlessBegun(RefusalReason reason, String detail) {
-    if (progress.compareAndSet(Progress.WAITING, Progress.ANSWERED)) {
+    State before = state.getAndUpdate(from -> from == State.BEGUN ? from : State.ANSWERED);
+    if (before.precedes(State.BEGUN)) {
       node.forget(this);
+      ticket.end(false);
       replyTo.refused(reason, detail);
     }
   }
 
   boolean isQueued() {
-    return queued && progress.get() == Progress.WAITING;
+    State current = state.get();
+    return current == State.QUEUED || current == State.SET_ASIDE;
   }
 
   /** Returns whether the call can now run while a unit lends the turn of its child. */
   boolean letOvertake(boolean ordered) {
-    if (concurrent || joined != null) {
+    if (isConcurrent() || joined != null) {
       return true;
     }
-    overtakes = !ordered && !beginsUnit;
+    overtakes = !ordered && (target == null || !target.beginsUnit());
     return overtakes;
   }
 
   boolean hasBegun() {
-    return progress.get() == Progress.BEGUN;
+    return state.get() == State.BEGUN;
   }
 
   private boolean claimReply() {
-    Progress before = progress.getAndSet(Progress.ANSWERED);
-    if (before == Progress.ANSWERED) {
+    State before = state.getAndSet(State.ANSWERED);
+    if (before == State.ANSWERED) {
       return false;
     }
     node.forget(this);
-    if (before == Progress.BEGUN
-        && isMeasured()
-        && ServiceTimes.isSample(queuedAt, arrival.deadline(), begunAt)) {
-      node.serviceTimes.record(
-          requireNonNull(method), queuedAt, arrival.deadline(), begunAt, local.now());
-    }
+    ticket.end(before == State.BEGUN);
     return true;
   }
 }

@@ -1,15 +1,11 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.call.admission.Decision;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.call.frame.RefusalReason;
-import io.supervised.engine.call.load.NodeLoad;
-import io.supervised.engine.call.load.ServiceTimes;
-import io.supervised.engine.call.load.StartLimit;
-import io.supervised.engine.call.load.StartLimit.Decision;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.CallerThread;
 import io.supervised.engine.child.mailbox.Reservation;
@@ -46,9 +42,6 @@ final class IncomingCalls {
   final LocalCallContext local;
   private final EarlyCalls early;
   private final EarlyCalls earlyLocal; // only those that the start limit holds
-  final NodeLoad load;
-  private final StartLimit starts;
-  final ServiceTimes serviceTimes = new ServiceTimes();
   final CallSweeper sweeper;
 
   /**
@@ -62,8 +55,6 @@ final class IncomingCalls {
   private volatile boolean closed;
 
   IncomingCalls(LocalCallContext local) {
-    this.load = local.load();
-    this.starts = new StartLimit(local.now());
     this.sweeper = new CallSweeper(local.scheduler(), this::sweep);
     this.earlyLocal = new EarlyCalls(local.scheduler());
     this.early = new EarlyCalls(local.scheduler());
@@ -77,7 +68,7 @@ final class IncomingCalls {
    * @param caller the incarnation of the calling node
    * @param arguments decodes them with a guard for unknown fields; may throw
    *     {@link io.supervised.SerializationException}
-   * @param size the bytes that it retains; 0 for a local call, which is counted as an outgoing one
+   * @param size the bytes of its arguments; 0 for a local call
    * @param deadline by the clock of this node
    * @param callerThread null unless a local caller wants to run it
    * @param blocking as in {@link io.supervised.engine.call.frame.CallFrame.Request}
@@ -109,6 +100,16 @@ final class IncomingCalls {
    */
   record Blocker(Object run, boolean begun, @Nullable Reservation unit) {}
 
+  /** The detail with which a refusal by the admission is sent. */
+  static String detailOf(Decision refusal) {
+    return switch (refusal) {
+      case LACKS_TIME -> LACKS_TIME;
+      case LACKS_MEMORY -> LACKS_MEMORY;
+      case EXPIRED -> FROM_MAILBOX;
+      case ADMIT, WAIT -> throw new IllegalArgumentException(refusal + " is no refusal");
+    };
+  }
+
   BeanMethods methodsOf(Class<?> bean) {
     BeanMethods known = beans.get(bean); // takes no lock
     return known != null ? known : beans.computeIfAbsent(bean, BeanMethods::of);
@@ -127,9 +128,13 @@ final class IncomingCalls {
   void dispatch(Arrival arrival, ReplyTo replyTo) {
     IncomingCall call = new IncomingCall(this, arrival, replyTo);
     unanswered.put(call.key, call);
-    load.memory().add(arrival.size());
     EarlyCalls held = call.remote ? early : earlyLocal; // a local outbox is notified of the start
-    if (!held.append(arrival.child(), call) && !tryDispatch(call, call.remote, false)) {
+    if (held.append(arrival.child(), call)) {
+      if (call.passesStartLimit() && needsStart(arrival.child())) {
+        // The call must not overtake the held ones, so they pass the limit with it.
+        local.admission().beginStart(arrival.child());
+      }
+    } else if (!tryDispatch(call, call.remote, false)) {
       held.hold(arrival.child(), call);
     }
   }
@@ -155,7 +160,7 @@ final class IncomingCalls {
   }
 
   void onStartOutcome(String child) {
-    starts.end(child, local.now());
+    local.admission().endStart(child);
     early.onStartOutcome(child);
   }
 
@@ -168,13 +173,8 @@ final class IncomingCalls {
     }
     Callee child = local.children().find(arrival.child());
     if (child == null) {
-      Decision start = decideStart(call);
-      if (start == Decision.REFUSE) {
-        call.shed();
-        return true;
-      } else if (start == Decision.WAIT) {
-        call.awaitsStart = call.awaitsStart || call.fitsBehind(1);
-        return !call.awaitsStart;
+      if (!call.passesStartLimit() && needsStart(arrival.child()) && !call.askToStart()) {
+        return call.isAnswered();
       }
       // the refusal must reach the caller in time, or the outcome would be unknown to it
       boolean hasTime = arrival.deadline() - local.now() > MIN_NANOS_TO_WAIT;
@@ -184,27 +184,17 @@ final class IncomingCalls {
     return true;
   }
 
-  /** A call of a child or a unit is exempt, because a start or a lock may be waiting for it. */
-  private Decision decideStart(IncomingCall call) {
-    Arrival arrival = call.arrival;
-    JoinedCall joined = arrival.headers().joined();
-    boolean limited = arrival.chain().isEmpty()
-        && (joined == null || joined.opens())
-        && arrival.method() != BeanMethods.PART_REQUEST
-        && cluster.isKnownAbsent(arrival.child())
-        && !local.children().awaitsStore(arrival.child());
-    return limited
-        ? starts.decide(arrival.child(), arrival.deadline(), call.awaitsStart, local.now())
-        : Decision.START;
+  private boolean needsStart(String child) {
+    return cluster.isKnownAbsent(child) && !local.children().awaitsStore(child);
   }
 
   private boolean startOnDemand(Arrival arrival) {
     String child = arrival.child();
-    starts.begin(child, local.now());
+    local.admission().beginStart(child);
     boolean starting = cluster.startsOnDemand(
         child, bean -> mayStart(bean, arrival), arrival.headers().joined() != null);
     if (!starting || local.children().awaitsStore(child)) {
-      starts.cancel(child);
+      local.admission().cancelStart(child);
     }
     return starting;
   }
@@ -323,6 +313,5 @@ final class IncomingCalls {
 
   void forget(IncomingCall answered) {
     unanswered.remove(answered.key, answered);
-    load.memory().add(-answered.arrival.size());
   }
 }

@@ -1,7 +1,9 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.call.load.NodeLoad;
+import io.supervised.engine.call.admission.Admission;
+import io.supervised.engine.call.admission.CallKind;
+import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.location.LocalChildren;
 import io.supervised.engine.child.activation.ChildHost;
@@ -26,7 +28,7 @@ record LocalCallContext(
     CallChains chains,
     Codec codec,
     CallOutcomes outcomes,
-    NodeLoad load,
+    Admission admission,
     Scheduler scheduler,
     LongSupplier clock,
     ContextPropagation propagation) {
@@ -42,6 +44,14 @@ record LocalCallContext(
   /** Whether a name is that of a request between nodes, which no child can have. */
   static boolean isInternal(String called) {
     return called.isEmpty() || Character.isISOControl(called.charAt(0));
+  }
+
+  /** Classifies a call for its admission; {@code unlimited} says that it is known to have no deadline. */
+  static CallKind kindOf(String called, long method, CallHeaders headers, boolean unlimited) {
+    if (isInternal(called)) {
+      return CallKind.INTERNAL;
+    }
+    return method == BeanMethods.PART_REQUEST ? CallKind.SETTLING : CallKind.of(headers, unlimited);
   }
 
   /** The requests between nodes do not depend on the release of the application. */

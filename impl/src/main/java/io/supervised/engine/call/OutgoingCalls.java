@@ -1,12 +1,9 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.call.frame.CallHeaders;
+import io.supervised.engine.call.admission.Decision;
 import io.supervised.engine.call.frame.RefusalReason;
-import io.supervised.engine.call.load.Flows;
-import io.supervised.engine.call.load.NodeLoad;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.log.CallLog;
-import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
 import java.util.Map;
@@ -22,14 +19,7 @@ import java.util.stream.Stream;
  */
 final class OutgoingCalls {
 
-  // With fewer calls in flight to a child, and calls to fewer children, no flow is measured or
-  // limited.
-  private static final int BUSY_CHILD = 4;
-  private static final int BUSY_NODE = 64;
-
-  private final Flows flows = new Flows();
   private final LocalCallContext local;
-  private final NodeLoad load;
   private final ChildLocations cluster;
   private final CallStreams streams;
   private final CallOutcomes outcomes;
@@ -44,7 +34,6 @@ final class OutgoingCalls {
     this.local = local;
     this.cluster = local.cluster();
     this.outcomes = local.outcomes();
-    this.load = local.load();
     this.streams = streams;
     this.sweep = new CallSweeper(local.scheduler(), sweep);
     this.shared = new CallOutbox.Shared(outboxes, streams, local, capacity);
@@ -78,9 +67,7 @@ final class OutgoingCalls {
       throw CallLog.LOG.restoring(call.child());
     }
     try {
-      if (LocalCallContext.isInternal(call.child())
-          || call.plan().key() == BeanMethods.PART_REQUEST
-          || admit(call)) {
+      if (admit(call)) {
         enqueue(call);
       }
     } catch (RuntimeException | Error refused) {
@@ -89,52 +76,20 @@ final class OutgoingCalls {
     }
   }
 
-  /** Counts a call of the application until it ends, or refuses it. */
+  /** Returns whether a call is admitted, and otherwise refuses it. */
   private boolean admit(PendingCall call) {
     CallOutbox outbox = outboxes.get(call.child());
     int ahead = outbox == null ? 0 : outbox.size();
-    if (!load.admits(call.child(), ahead, call.size())) {
-      if (call.limitsDeliveryOnly()) { // its caller sees no outcome
-        throw CallLog.LOG.lacksMemory(call.child(), cluster.nameOf(cluster.self()));
-      }
-      refuse(call, IncomingCalls.LACKS_MEMORY);
-      return false;
-    } else if ((ahead >= BUSY_CHILD || outboxes.size() > BUSY_NODE)
-        && isNewWork(call)
-        && !joinFlows(call, ahead)) {
-      load.lackingTime().add(call.child(), 1);
-      refuse(call, IncomingCalls.LACKS_TIME);
-      return false;
+    Decision decision = local.admission().decide(call, ahead, outboxes.size());
+    if (decision == Decision.ADMIT) {
+      return true;
+    } else if (decision == Decision.LACKS_MEMORY && call.limitsDeliveryOnly()) {
+      // The caller of a one-way call sees no outcome.
+      throw CallLog.LOG.lacksMemory(call.child(), cluster.nameOf(cluster.self()));
     }
-    load.memory().add(call.size());
-    var unused = call.outcome().thenRun(() -> load.memory().add(-call.size()));
-    return true;
-  }
-
-  /** The refusal of any other call would lose it, cause its repetition, or waste the earlier calls of its unit. */
-  private static boolean isNewWork(PendingCall call) {
-    CallHeaders headers = call.headers();
-    return !call.limitsDeliveryOnly()
-        && (headers.identity() == null || headers.identity() instanceof CallIdentity.Keyed)
-        && (headers.joined() == null || headers.joined().opens());
-  }
-
-  private boolean joinFlows(PendingCall call, int ahead) {
-    Flows.Admission admission = flows.admit(
-        call.child(),
-        ahead >= BUSY_CHILD,
-        outboxes.size() > BUSY_NODE ? cluster.hostOf(call.child()) : null,
-        call.plan().type() ^ call.plan().key(),
-        call.timeoutNanos(),
-        local.now());
-    if (admission != null) {
-      var unused = call.outcome().thenRun(() -> admission.end(!call.isUnanswered(), local.now()));
-    }
-    return admission != null;
-  }
-
-  private void refuse(PendingCall call, String detail) {
+    String detail = IncomingCalls.detailOf(decision);
     call.complete(outcomes.refused(call, cluster.self(), RefusalReason.OVERLOADED, detail));
+    return false;
   }
 
   private void enqueue(PendingCall call) {
@@ -171,7 +126,7 @@ final class OutgoingCalls {
    * is starting.
    */
   void sweep() {
-    flows.forgetIdle(local.now());
+    local.admission().forgetIdleFlows();
     boolean lost = cluster.hasLostQuorum();
     for (CallOutbox outbox : outboxes.values()) {
       outbox.expire(local.now());

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NotExecutedException;
 import io.supervised.SerializationException;
+import io.supervised.engine.call.admission.Admission;
+import io.supervised.engine.call.admission.CallKind;
+import io.supervised.engine.call.admission.CallSize;
 import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.frame.CallId;
-import io.supervised.engine.call.load.NodeLoad;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * An outgoing call, from its creation until its outcome is known. It holds a copy of the arguments, as values or as
  * bytes.
  */
-final class PendingCall {
+final class PendingCall implements Admission.Outgoing {
 
   static final String ARGUMENT = "argument";
 
@@ -34,7 +36,7 @@ final class PendingCall {
   private final CallPlan plan;
   private final Codec codec;
   private final @Nullable Object @Nullable [] values;
-  private volatile byte @Nullable [] bytes;
+  private final byte @Nullable [] bytes;
   private final long createdAt;
   private final long timeoutNanos;
   private final List<String> chain;
@@ -48,7 +50,7 @@ final class PendingCall {
   private @Nullable DeliveryLimit delivery; // also under that lock
   private volatile boolean accepted;
   private volatile boolean unanswered;
-  private long size = NodeLoad.CALL_BYTES; // set by the constructor
+  private final CallSize size = new CallSize();
 
   /** Whether the application continues meanwhile, and can rely on the order of its calls. Set before it is sent. */
   boolean asynchronous;
@@ -85,19 +87,32 @@ final class PendingCall {
       byte[] encoded = codec.encodeForWire(call.arguments(), ARGUMENT);
       this.values = null;
       this.bytes = encoded;
-      size += encoded.length;
+      size.add(encoded.length);
     } else if (plan.byReference()) {
       this.values = plan.localArguments(codec, call.arguments());
+      this.bytes = null;
     } else {
-      this.values = codec.isolateAll(call.arguments(), ARGUMENT, part -> size += part);
+      this.values = codec.isolateAll(call.arguments(), ARGUMENT, size);
+      this.bytes = null;
     }
     this.chain = chain;
     this.headers = call.headers();
     this.callerThread = callerThread;
   }
 
-  String child() {
+  @Override
+  public String child() {
     return child;
+  }
+
+  @Override
+  public CallKind kind() {
+    return LocalCallContext.kindOf(child, plan.key(), headers, limitsDeliveryOnly());
+  }
+
+  @Override
+  public long methodKey() {
+    return plan.type() ^ plan.key();
   }
 
   CallPlan plan() {
@@ -119,14 +134,10 @@ final class PendingCall {
 
   /**
    * The arguments for another node; throws {@link SerializationException} only if the call was prepared as a local one.
+   * Such a call does not keep the bytes, because its size does not include them.
    */
   byte[] encodedArguments() {
-    byte[] encoded = bytes;
-    if (encoded == null) {
-      encoded = codec.encodeForWire(requireNonNull(values), ARGUMENT);
-      bytes = encoded;
-    }
-    return encoded;
+    return bytes != null ? bytes : codec.encodeForWire(requireNonNull(values), ARGUMENT);
   }
 
   /** The result that another node has sent. */
@@ -142,7 +153,8 @@ final class PendingCall {
   }
 
   /** The estimated bytes that it retains, without arguments that are passed by reference. */
-  long size() {
+  @Override
+  public CallSize size() {
     return size;
   }
 
@@ -151,11 +163,13 @@ final class PendingCall {
     unanswered = true;
   }
 
-  boolean isUnanswered() {
+  @Override
+  public boolean isUnanswered() {
     return unanswered;
   }
 
-  long timeoutNanos() {
+  @Override
+  public long timeoutNanos() {
     return timeoutNanos;
   }
 
@@ -239,7 +253,8 @@ final class PendingCall {
   }
 
   /** Completed once, on any thread. */
-  CompletableFuture<Outcome> outcome() {
+  @Override
+  public CompletableFuture<Outcome> outcome() {
     return outcome;
   }
 

@@ -7,7 +7,7 @@
  * child's {@code CallOutbox}, which sends it to the current holder through {@code CallStreams} and resends it after a
  * temporary refusal. {@link io.supervised.engine.call.CallExchange} receives the frames that {@code frame.FrameCodec}
  * encodes. It passes requests to {@code IncomingCalls}, which enqueues them in the child's mailbox, and replies to
- * {@code CallStreams}.
+ * {@code CallStreams}. Both sides ask the package {@code admission} which calls to refuse under overload.
  *
  * <p>This area starts no threads. The caller's thread encodes the arguments and normally sends the request; a
  * {@code sender} thread takes over while the peer lags. Frames arrive on a thread of the data grid, which must not

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -135,7 +134,8 @@ public final class Codec {
   /** As {@link #encode}, for bytes that are sent to a member, and neither stored nor compared. */
   public byte[] encodeForWire(@Nullable Object[] values, String label) {
     FieldFormat format = valueCodec.byField();
-    return encode(format != null ? format.flatten(values, false, size -> {}) : values, label);
+    return encode(
+        format != null ? format.flatten(values, false, SizeEstimate.IGNORED) : values, label);
   }
 
   /**
@@ -218,20 +218,23 @@ public final class Codec {
    * @throws SerializationException if a value cannot be serialized, or their total size exceeds the limit
    */
   public @Nullable Object[] isolateAll(@Nullable Object[] values, String label) {
-    return isolateAll(values, label, size -> {});
+    return isolateAll(values, label, SizeEstimate.IGNORED);
   }
 
-  /** Isolates the values of a local call, and passes estimates of the bytes of their parts to {@code sizes}. */
-  public @Nullable Object[] isolateAll(@Nullable Object[] values, String label, IntConsumer sizes) {
+  /** Isolates the values of a local call, and passes an estimate of their heap to {@code sizes}. */
+  public @Nullable Object[] isolateAll(
+      @Nullable Object[] values, String label, SizeEstimate sizes) {
     for (Object value : values) {
       if (!immutability.isImmutable(value, sizes)) {
+        sizes.reset();
         FieldFormat format = valueCodec.byField();
         @Nullable Object[] copies = format == null ? values : format.flatten(values, true, sizes);
         if (copies != values) {
           return copies;
         }
         byte[] bytes = encode(values, label);
-        sizes.accept(bytes.length);
+        sizes.reset();
+        sizes.add(bytes.length);
         return decode(bytes, 0, bytes.length, label);
       }
     }
@@ -240,7 +243,7 @@ public final class Codec {
 
   /** Isolates a single value in the same way. */
   public @Nullable Object isolate(@Nullable Object value, String label) {
-    return immutability.isImmutable(value, size -> {})
+    return immutability.isImmutable(value, SizeEstimate.IGNORED)
         ? value
         : isolateAll(new @Nullable Object[] {value}, label)[0];
   }

@@ -4,7 +4,6 @@ import io.supervised.engine.codec.tagged.FlatCollection;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the objects of a call by field, for the {@link Codec}. Methods throw {@link io.supervised.SerializationException}. Thread-safe. */
@@ -22,11 +21,11 @@ public interface FieldFormat {
    * their document would certainly be within the size limit. The receiver gets the same values either way.
    *
    * @param local whether to replace each collection by its copy, and not by a {@link FlatCollection} of short forms
-   * @param sizes receives an estimate of their bytes, if a collection is replaced
+   * @param sizes receives an estimate of their bytes, which is valid only if a collection is replaced
    * @return the same array if the values have no collection, or need a document
    */
   @Nullable
-  Object[] flatten(@Nullable Object[] values, boolean local, IntConsumer sizes);
+  Object[] flatten(@Nullable Object[] values, boolean local, SizeEstimate sizes);
 
   /** Throws a {@link RuntimeException} if the collection is not a result of {@link #flatten}. */
   Object restore(FlatCollection collection);

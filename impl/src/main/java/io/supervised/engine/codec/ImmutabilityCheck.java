@@ -14,7 +14,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,14 +38,15 @@ record ImmutabilityCheck(CodecContext context, int maxStringLength) {
       OptionalLong.class,
       OptionalDouble.class);
 
-  /** Whether an object is known to be deeply immutable; {@code sizes} gets the length of each string in it. */
-  boolean isImmutable(@Nullable Object value, IntConsumer sizes) {
+  /** Whether an object is known to be deeply immutable; {@code sizes} gets each string in it. */
+  boolean isImmutable(@Nullable Object value, SizeEstimate sizes) {
     return isImmutable(value, MAX_DEPTH, sizes);
   }
 
-  private boolean isImmutable(@Nullable Object value, int depth, IntConsumer sizes) {
+  private boolean isImmutable(@Nullable Object value, int depth, SizeEstimate sizes) {
     if (value instanceof String text) {
-      sizes.accept(text.length());
+      sizes.add(text.length());
+      sizes.markShared(text);
       return text.length() <= maxStringLength;
     } else if (value instanceof Optional<?> optional) {
       return depth > 0 && isImmutable(optional.orElse(null), depth - 1, sizes);
@@ -68,7 +68,7 @@ record ImmutabilityCheck(CodecContext context, int maxStringLength) {
         && !(value instanceof Clock); // it may wrap an application clock
   }
 
-  private boolean hasImmutableComponents(Object instance, int depth, IntConsumer sizes) {
+  private boolean hasImmutableComponents(Object instance, int depth, SizeEstimate sizes) {
     try {
       for (Object component : context.records().get(instance.getClass()).values(instance)) {
         if (!isImmutable(component, depth, sizes)) {

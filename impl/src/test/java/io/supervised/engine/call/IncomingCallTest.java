@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.base.wire.ByteBudget;
 import io.supervised.engine.call.IncomingCalls.Arrival;
+import io.supervised.engine.call.admission.Admission;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.call.frame.RefusalReason;
-import io.supervised.engine.call.load.NodeLoad;
 import io.supervised.engine.call.location.PlainChildren;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
@@ -48,7 +48,7 @@ class IncomingCallTest {
         new CallChains(),
         codec,
         new CallOutcomes(codec, cluster),
-        new NodeLoad(ByteBudget.quarterOfHeap()),
+        new Admission(ByteBudget.quarterOfHeap(), cluster, () -> 0),
         (millis, task) -> {},
         () -> 0,
         ContextPropagation.NONE));

@@ -6,6 +6,7 @@ import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.wire.ByteBudget;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.wire.SendQueue;
+import io.supervised.engine.call.admission.Admission;
 import io.supervised.engine.call.frame.CallFrame;
 import io.supervised.engine.call.frame.CallFrame.Bytes;
 import io.supervised.engine.call.frame.CallFrame.Request;
@@ -13,7 +14,6 @@ import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.call.frame.Envelope;
 import io.supervised.engine.call.frame.FrameCodec;
-import io.supervised.engine.call.load.NodeLoad;
 import io.supervised.engine.call.location.PlainChildren;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.mailbox.CallChains;
@@ -48,14 +48,13 @@ class OutboxTest {
   private final RecordingTransport transport = new RecordingTransport();
   private final FixedCluster cluster =
       new FixedCluster(SELF, List.of(SELF, HOST), Map.of("child", HOST));
-  private final NodeLoad load = new NodeLoad(new ByteBudget(1_000_000));
   private final LocalCallContext local = new LocalCallContext(
       cluster,
       (PlainChildren) child -> null,
       new CallChains(),
       CODEC,
       new CallOutcomes(CODEC, cluster),
-      load,
+      new Admission(new ByteBudget(1_000_000), cluster, () -> 0),
       transport::schedule,
       () -> 0,
       ContextPropagation.NONE);

@@ -92,7 +92,7 @@ public interface CallLog extends BasicLogger {
       value =
           "The call to child '%s' did not run: the child or its node is overloaded, and would not have"
               + " answered within %s. Retry later, at a lower rate")
-  OverloadedException lacksTime(String child, @FormatWith(DurationText.class) Duration deadline);
+  String lacksTime(String child, @FormatWith(DurationText.class) Duration deadline);
 
   @Message(
       id = 1781,

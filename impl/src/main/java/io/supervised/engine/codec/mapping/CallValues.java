@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.FieldFormat;
+import io.supervised.engine.codec.SizeEstimate;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tagged.FlatCollection;
 import io.supervised.engine.codec.tagged.TaggedWriter;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the arguments and results of calls by field, with the same rules as a state. Thread-safe. */
@@ -59,16 +59,16 @@ public final class CallValues implements FieldFormat {
   }
 
   @Override
-  public @Nullable Object[] flatten(@Nullable Object[] values, boolean local, IntConsumer sizes) {
+  public @Nullable Object[] flatten(@Nullable Object[] values, boolean local, SizeEstimate sizes) {
     long limit = Math.min(serialization.maxBytes() / 4, local ? NOT_FLAT : MAX_FLAT_BYTES);
     long size = VALUE_BYTES;
     @Nullable Object[] result = values;
     try {
       for (int at = 0; at < values.length && size <= limit; at++) {
         FlatCollection flat = takeApart(values[at], limit / VALUE_BYTES);
-        size += flat == null ? estimate(values[at], local) : 2 * VALUE_BYTES;
+        size += flat == null ? estimate(values[at], local, sizes) : 2 * VALUE_BYTES;
         for (int next = 0; flat != null && next < flat.values().length && size <= limit; next++) {
-          size += estimate(flat.values()[next], local);
+          size += estimate(flat.values()[next], local, sizes);
         }
         for (int earlier = 0; flat != null && earlier < at; earlier++) {
           size += values[earlier] == values[at] ? NOT_FLAT : 0;
@@ -81,7 +81,7 @@ public final class CallValues implements FieldFormat {
     } catch (RuntimeException | LinkageError failed) {
       return values; // write reports a lasting failure with its path
     }
-    sizes.accept(size <= limit ? (int) size : 0);
+    sizes.add(size);
     return size <= limit ? result : values;
   }
 
@@ -106,9 +106,9 @@ public final class CallValues implements FieldFormat {
   }
 
   /** A local call also shares the records of scalars that a document would restore unchanged. */
-  private long estimate(@Nullable Object value, boolean local) {
+  private long estimate(@Nullable Object value, boolean local, SizeEstimate sizes) {
     if (!local || !(value instanceof Record) || !serialization.allowsWriting(value.getClass())) {
-      return estimate(value);
+      return estimate(value, sizes);
     }
     ClassModel model = schema.model(value.getClass());
     boolean exact = model.shape().kind() == NodeKind.OBJECT
@@ -117,13 +117,14 @@ public final class CallValues implements FieldFormat {
         && serialization.references().of(value) == null;
     long size = exact ? model.shape().encoded().length : NOT_FLAT;
     for (int at = 0; exact && at < model.fields().size(); at++) {
-      size += estimate(model.get(at, value));
+      size += estimate(model.get(at, value), sizes);
     }
     return size;
   }
 
-  private static long estimate(@Nullable Object value) {
+  private static long estimate(@Nullable Object value, SizeEstimate sizes) {
     if (value instanceof String text) {
+      sizes.markShared(text);
       return (long) VALUE_BYTES + text.length();
     }
     boolean flat = TaggedWriter.hasShortForm(value)

@@ -1,4 +1,4 @@
-package io.supervised.engine.call.load;
+package io.supervised.engine.call.admission;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The busy flows of this node's calls. A flow consists of the calls of one method, with similar deadlines, to one child
  * or to one node. A slow method therefore causes no refusal of another. Thread-safe.
  */
-public final class Flows {
+final class Flows {
 
   private final Map<Flow, FlowLimit> limits = new ConcurrentHashMap<>();
 
@@ -18,7 +18,7 @@ public final class Flows {
 
   /** A call in flight. */
   @FunctionalInterface
-  public interface Admission {
+  interface InFlight {
     /** To be called once; {@code answered} is false if the call was refused or withdrawn, or has timed out. */
     void end(boolean answered, long now);
   }
@@ -29,7 +29,8 @@ public final class Flows {
    * @param busyChild whether it joins the flow to its child
    * @param node null unless it joins the flow to that node
    */
-  public @Nullable Admission admit(
+  @Nullable
+  InFlight admit(
       String child, boolean busyChild, @Nullable Object node, long method, long timeout, long now) {
     List<FlowLimit> passed = new ArrayList<>(2);
     for (Object target : new Object[] {node, busyChild ? child : null}) {
@@ -49,7 +50,7 @@ public final class Flows {
   }
 
   /** A call that joins a flow at this moment goes uncounted, which only delays a limit. */
-  public void forgetIdle(long now) {
+  void forgetIdle(long now) {
     limits.values().removeIf(limit -> limit.isIdle(now));
   }
 }

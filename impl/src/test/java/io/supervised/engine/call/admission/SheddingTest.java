@@ -1,4 +1,4 @@
-package io.supervised.engine.call.load;
+package io.supervised.engine.call.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ class SheddingTest {
   private static final long DEADLINE = 5_000 * MILLI;
   private static final long METHOD = 1;
 
-  private record Call(long sent, Flows.Admission admission) {}
+  private record Call(String child, long sent, Flows.InFlight admission) {}
 
   private final Flows flows = new Flows();
   private final ServiceTimes times = new ServiceTimes();
@@ -124,9 +124,60 @@ class SheddingTest {
   @Test
   void once_a_call_to_a_stuck_child_has_expired_the_next_ones_are_refused_in_time() {
     long sent = now - DEADLINE + 200 * MILLI;
-    assertThat(times.isTooLate(METHOD, sent, sent + DEADLINE, now)).isFalse();
-    times.expired(METHOD, now - DEADLINE, now, now);
-    assertThat(times.isTooLate(METHOD, sent, sent + DEADLINE, now)).isTrue();
+    assertThat(times.isTooLate("hot", METHOD, sent, sent + DEADLINE, now)).isFalse();
+    times.expired("hot", METHOD, now - DEADLINE, now, now);
+    assertThat(times.isTooLate("hot", METHOD, sent, sent + DEADLINE, now)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {40, 41, 42, 43, 44, 45, 46, 47, 48, 49})
+  void a_pause_within_a_burst_causes_no_refusal_of_later_calls(int pausedCall) {
+    millisOfCall = number -> number == pausedCall ? 2_500 : 25;
+    burst(90);
+    offer(10, 10);
+    assertAllAnswered();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 12, 100})
+  void a_pause_that_delays_many_calls_at_once_counts_once(int children) {
+    for (int call = 0; call < 500; call++) {
+      record("child-" + call % children, 2_500, 2_000);
+      now += MILLI / 10;
+    }
+    assertThat(isRefused("child-0", 200)).isFalse();
+  }
+
+  @Test
+  void a_slow_child_causes_no_refusal_of_the_waiting_calls_of_another() {
+    for (int call = 0; call < 20; call++) {
+      now += 900 * MILLI;
+      record("slow", 900, 0);
+    }
+    assertThat(isRefused("slow", 800)).isTrue();
+    assertThat(isRefused("fast", 200)).isFalse();
+  }
+
+  @Test
+  void while_many_children_miss_deadlines_one_without_samples_is_judged_by_theirs() {
+    for (int call = 0; call < 200; call++) {
+      now += 20 * MILLI;
+      record("child-" + call, 400, 0);
+    }
+    assertThat(isRefused("other", 1_000)).isTrue();
+    assertThat(isRefused("other", 1_500)).isFalse();
+    now += DEADLINE / 2;
+    assertThat(isRefused("other", 200)).isFalse();
+  }
+
+  private void record(String child, int millisTaken, int millisLeft) {
+    long deadline = now + millisLeft * MILLI;
+    times.record(child, METHOD, deadline - DEADLINE, deadline, now - millisTaken * MILLI, now);
+  }
+
+  private boolean isRefused(String child, int millisLeft) {
+    long deadline = now + millisLeft * MILLI;
+    return times.isTooLate(child, METHOD, deadline - DEADLINE, deadline, now);
   }
 
   private void assertAllAnswered() {
@@ -145,11 +196,11 @@ class SheddingTest {
   private void burst(int calls) {
     for (int call = 0; call < calls; call++) {
       String child = childOfCall.apply(offered++);
-      Flows.Admission admission = flows.admit(child, false, "node", METHOD, DEADLINE, now);
+      Flows.InFlight admission = flows.admit(child, false, "node", METHOD, DEADLINE, now);
       if (admission == null) {
         refusedAtOnce++;
       } else {
-        queue.add(new Call(now, admission));
+        queue.add(new Call(child, now, admission));
       }
     }
   }
@@ -159,7 +210,7 @@ class SheddingTest {
       end(running);
       running = null;
     }
-    while (!queue.isEmpty() && isLate(queue.element().sent())) {
+    while (!queue.isEmpty() && isLate(queue.element())) {
       queue.remove().admission().end(false, now);
     }
     if (running == null && !queue.isEmpty()) {
@@ -169,8 +220,10 @@ class SheddingTest {
     }
   }
 
-  private boolean isLate(long sent) {
-    return now - sent >= DEADLINE || times.isTooLate(METHOD, sent, sent + DEADLINE, now);
+  private boolean isLate(Call call) {
+    long sent = call.sent();
+    return now - sent >= DEADLINE
+        || times.isTooLate(call.child(), METHOD, sent, sent + DEADLINE, now);
   }
 
   private void end(Call call) {
@@ -179,7 +232,7 @@ class SheddingTest {
     unknown += inTime ? 0 : 1;
     call.admission().end(inTime, now);
     if (ServiceTimes.isSample(call.sent(), call.sent() + DEADLINE, begun)) {
-      times.record(METHOD, call.sent(), call.sent() + DEADLINE, begun, now);
+      times.record(call.child(), METHOD, call.sent(), call.sent() + DEADLINE, begun, now);
     }
   }
 }

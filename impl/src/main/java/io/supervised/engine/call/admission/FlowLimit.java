@@ -1,4 +1,4 @@
-package io.supervised.engine.call.load;
+package io.supervised.engine.call.admission;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -13,19 +13,37 @@ import java.util.concurrent.TimeUnit;
  */
 final class FlowLimit {
 
+  // A window has at least this length and this many answers, so that its rate is no accident.
   private static final long MIN_WINDOW = TimeUnit.MILLISECONDS.toNanos(250);
   private static final int MIN_ANSWERS = 4;
+
+  /** One pause can raise the latency of two windows, so a limit needs one more. */
   private static final int WINDOWS_OF_EVIDENCE = 3;
 
-  /** With calls to fewer children, the queue is theirs and not the node's, so other children are not refused. */
-  private static final int MANY_CHILDREN = 16;
+  /** A latency that grows by less than this share of the window's length is taken for noise. */
+  private static final double MIN_GROWTH = 1.0 / 16;
 
-  // The shares of a deadline for which admitted calls may wait. A node's queues are less
-  // predictable than a mailbox.
+  /** A wait for less than this share of the deadline is no sign of overload, because a burst may cause it. */
+  private static final double LONG_WAIT_SHARE = 0.5;
+
+  /** An answer after this share of the deadline counts as a miss, so that the limit shrinks before calls time out. */
+  private static final double NEAR_MISS_SHARE = 0.95;
+
+  /** The weight that earlier windows keep when one closes, so that the rate reflects about four of them. */
+  private static final double DECAY = 0.75;
+
+  /** Admitted calls may wait for at most this share of their deadline. The rest allows for errors of the rate. */
   private static final double MAX_SHARE = 0.8;
+
+  /** The first share for the queues of a node, which are less predictable than a mailbox. */
   private static final double NODE_SHARE = 0.2;
+
+  /** With a smaller share, the host could run out of work. */
   private static final double MIN_SHARE = 0.1;
+
+  // The share grows slowly with each window, and shrinks fast after a miss, as a TCP window does.
   private static final double SHARE_STEP = 0.005;
+  private static final double SHARE_KEPT_AFTER_MISS = 0.7;
 
   private final Map<String, Integer> byChild = new HashMap<>();
   private int inFlight;
@@ -42,6 +60,7 @@ final class FlowLimit {
   private double recentAnswers;
   private double recentNanos;
   private double lastRate;
+  private double rateBefore;
 
   // the limit
   private long limitedUntil;
@@ -50,30 +69,32 @@ final class FlowLimit {
 
   FlowLimit(long now) {
     windowStart = now;
-    limitedUntil = now - Long.MAX_VALUE / 2; // before any time that another thread has read
+    limitedUntil = now - Overload.LONG_AGO;
   }
 
   /** Whether a call with that much time may begin. */
   synchronized boolean admits(String child, long timeout, long now) {
     double rate = recentAnswers / Math.max(1, recentNanos);
     if (!isLimited(now)) {
+      // A pause lowers the mean and the rate of one window, but not those of two windows.
+      double bestRate = Math.max(rate, Math.max(lastRate, rateBefore));
       if (worseningWindows < WINDOWS_OF_EVIDENCE
-          || latency < timeout / 2
-          || inFlight < Math.max(rate, lastRate) * timeout) {
+          || latency < timeout * LONG_WAIT_SHARE
+          || inFlight < bestRate * timeout) {
         return true;
       }
-      share = byChild.size() < MANY_CHILDREN ? MAX_SHARE : NODE_SHARE;
+      share = byChild.size() < Overload.MANY_CHILDREN ? MAX_SHARE : NODE_SHARE;
       shareSetAt = now;
     }
     double limit = rate * share * timeout;
     int own = byChild.getOrDefault(child, 0);
     boolean hasFairPart = own == 0
-        ? byChild.size() >= Math.max(limit, MANY_CHILDREN)
+        ? byChild.size() >= Math.max(limit, Overload.MANY_CHILDREN)
         : own + 1 > limit / byChild.size();
     if (inFlight < limit || !hasFairPart) {
       return true;
     }
-    limitedUntil = now + timeout / 4;
+    limitedUntil = Overload.endAfter(now, timeout);
     return false;
   }
 
@@ -86,13 +107,13 @@ final class FlowLimit {
   synchronized void end(String child, long begun, long timeout, boolean answered, long now) {
     inFlight--;
     byChild.computeIfPresent(child, (same, count) -> count == 1 ? null : count - 1);
-    if (now - begun > (answered ? timeout - timeout / 20 : timeout / 2)) {
+    if (now - begun > timeout * (answered ? NEAR_MISS_SHARE : LONG_WAIT_SHARE)) {
       missedDeadline = true;
-      if (isLimited(now)) {
-        limitedUntil = now + timeout / 4; // the room that it leaves is no sign of recovery
+      if (isLimited(now)) { // the room that the call leaves is no sign of recovery
+        limitedUntil = Overload.endAfter(now, timeout);
       }
       if (begun - shareSetAt > 0) { // an earlier call says nothing about the present share
-        share = Math.max(MIN_SHARE, share * 0.7);
+        share = Math.max(MIN_SHARE, share * SHARE_KEPT_AFTER_MISS);
         shareSetAt = now;
       }
     }
@@ -106,12 +127,13 @@ final class FlowLimit {
 
   private void closeWindow(long now) {
     long length = now - windowStart;
-    boolean worse = missedDeadline || fastest > latency + length / 16;
+    boolean worse = missedDeadline || fastest > latency + length * MIN_GROWTH;
     worseningWindows = worse ? worseningWindows + 1 : 0;
     latency = fastest;
+    rateBefore = lastRate;
     lastRate = (double) answers / length;
-    recentAnswers = recentAnswers * 0.75 + answers;
-    recentNanos = recentNanos * 0.75 + length;
+    recentAnswers = recentAnswers * DECAY + answers;
+    recentNanos = recentNanos * DECAY + length;
     share = Math.min(MAX_SHARE, share + SHARE_STEP);
     windowStart = now;
     answers = 0;

@@ -1,8 +1,8 @@
-package io.supervised.engine.call.load;
+package io.supervised.engine.call.admission;
 
-import static io.supervised.engine.call.load.StartLimit.Decision.REFUSE;
-import static io.supervised.engine.call.load.StartLimit.Decision.START;
-import static io.supervised.engine.call.load.StartLimit.Decision.WAIT;
+import static io.supervised.engine.call.admission.Decision.ADMIT;
+import static io.supervised.engine.call.admission.Decision.LACKS_TIME;
+import static io.supervised.engine.call.admission.Decision.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
@@ -32,7 +32,7 @@ class StartLimitTest {
 
     assertThat(limit.decide("new", DEADLINE, false, MILLI)).isEqualTo(WAIT);
     for (String child : new String[] {"waiting", "new"}) {
-      assertThat(limit.decide(child, DEADLINE, true, MILLI)).isEqualTo(START);
+      assertThat(limit.decide(child, DEADLINE, true, MILLI)).isEqualTo(ADMIT);
       limit.begin(child, MILLI);
     }
     assertThat(limit.decide("third", DEADLINE, true, MILLI)).isEqualTo(WAIT);
@@ -40,14 +40,14 @@ class StartLimitTest {
 
   @Test
   void a_call_without_time_is_refused_unless_its_start_has_begun() {
-    assertThat(limit.decide("waiting", 2 * MILLI, true, MILLI)).isEqualTo(REFUSE);
-    assertThat(limit.decide("order/0", 2 * MILLI, true, MILLI)).isEqualTo(START);
+    assertThat(limit.decide("waiting", 2 * MILLI, true, MILLI)).isEqualTo(LACKS_TIME);
+    assertThat(limit.decide("order/0", 2 * MILLI, true, MILLI)).isEqualTo(ADMIT);
   }
 
   @Test
   void slow_first_starts_cause_no_refusal_of_a_call_with_a_second_left() {
     IntStream.range(0, StartLimit.MIN_LIMIT).forEach(id -> limit.end("order/" + id, 4_000 * MILLI));
-    assertThat(limit.decide("waiting", DEADLINE, true, 4_000 * MILLI)).isEqualTo(START);
+    assertThat(limit.decide("waiting", DEADLINE, true, 4_000 * MILLI)).isEqualTo(ADMIT);
   }
 
   /** Offers 100 creations a second for two simulated minutes, and counts those of the second minute. */
@@ -77,7 +77,7 @@ class StartLimitTest {
         var decision = slow.decide(child, sent + DEADLINE, now - sent >= 50 * MILLI, now);
         if (decision == WAIT) {
           waiting.add(sent);
-        } else if (decision == START) {
+        } else if (decision == ADMIT) {
           slow.begin(child, now);
           int thread = begun++ % threadFreeAt.length;
           threadFreeAt[thread] = Math.max(now, threadFreeAt[thread]) + millis * MILLI;
@@ -92,6 +92,6 @@ class StartLimitTest {
 
   @Test
   void starts_that_hang_give_up_their_places() {
-    assertThat(limit.decide("waiting", DEADLINE, true, 2_500 * MILLI)).isEqualTo(START);
+    assertThat(limit.decide("waiting", DEADLINE, true, 2_500 * MILLI)).isEqualTo(ADMIT);
   }
 }
