@@ -15,6 +15,7 @@ import io.supervised.engine.codec.mapping.WrapperType;
 import io.supervised.engine.codec.tree.AdaptedShapes;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
+import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -293,8 +294,10 @@ public final class JsonWriter {
     return false;
   }
 
+  /** A nested document is hidden whole, because its fields may have become secret since it was written. */
   private static boolean isOpaque(TreeNode node) {
     return node.kind() == NodeKind.SERIALIZED
+        || StateDocument.isNestedIn(node)
         || (node.kind() == NodeKind.VALUE
             && (node.type().equals("BigDecimal") || node.type().equals("BigInteger"))
             && String.valueOf(node.values()[0]).length() > Conversions.MAX_DIGITS);

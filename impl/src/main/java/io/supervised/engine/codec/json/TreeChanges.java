@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.codec.mapping.StoredScalars;
 import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
+import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -172,6 +173,7 @@ public final class TreeChanges {
 
   private static String step(TreeNode container, int index) {
     String key = container.kind() == NodeKind.MAP
+            && !StateDocument.isNestedIn(container.elements().get(2 * index))
         ? JsonWriter.keyText(container.elements().get(2 * index))
         : null;
     return "[" + (key == null ? String.valueOf(index) : key) + "]";
@@ -197,7 +199,8 @@ public final class TreeChanges {
   }
 
   private static String describe(@Nullable Object value, boolean withClass) {
-    Object scalar = value == ABSENT ? null : StoredScalars.scalar(value);
+    Object scalar =
+        value == ABSENT || StateDocument.isNestedIn(value) ? null : StoredScalars.scalar(value);
     if (scalar == null) {
       return value == ABSENT ? "" : className(value);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a snapshot: the self-described CBOR array {@code [format, root, {section: bytes}]}. Formats 2 to 4 have one grammar;
@@ -42,6 +43,26 @@ public record StateDocument(TreeNode root, Map<String, byte[]> sections) {
   public static boolean isDocument(byte[] bytes) {
     return bytes.length > FORMAT_OFFSET
         && Arrays.equals(bytes, 0, SIGNATURE.length, SIGNATURE, 0, SIGNATURE.length);
+  }
+
+  /**
+   * Whether a value of a tree is a byte array with a further document, as a library or a keyed unit stores its values.
+   * The document may follow a tag of one byte.
+   */
+  public static boolean isNestedIn(@Nullable Object value) {
+    return value instanceof TreeNode node
+        && node.kind() == NodeKind.VALUE
+        && node.type().equals("byte[]")
+        && node.values()[0] instanceof byte[] bytes
+        && (beginsAt(bytes, 0) || beginsAt(bytes, 1));
+  }
+
+  /** Any self-described CBOR has the signature, so the array of two or three elements must follow it. */
+  private static boolean beginsAt(byte[] bytes, int start) {
+    int array = start + SIGNATURE.length;
+    return bytes.length > start + FORMAT_OFFSET
+        && Arrays.equals(bytes, start, array, SIGNATURE, 0, SIGNATURE.length)
+        && (bytes[array] == (byte) 0x82 || bytes[array] == (byte) 0x83);
   }
 
   public static boolean hasNewerFormat(byte[] bytes) {
