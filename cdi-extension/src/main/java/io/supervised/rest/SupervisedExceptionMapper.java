@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @see InvalidCursorMapper
  * @see AwaitTimeoutMapper
+ * @see NotActiveMapper
  */
 public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedException> {
 

@@ -8,6 +8,8 @@ import static jakarta.ws.rs.core.Response.Status.SERVICE_UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.DuplicateValueException;
+import io.supervised.NoSuchChildException;
+import io.supervised.NotActiveException;
 import io.supervised.NotExecutedException;
 import io.supervised.QuorumLostException;
 import io.supervised.engine.base.failure.FailureReason;
@@ -46,6 +48,15 @@ class MappersTest {
         .isEqualTo(409);
     assertThat(ProblemDocument.json(CONFLICT, new DuplicateValueException("SUPV08270", "email")))
         .isEqualTo("{\"status\":409,\"title\":\"Conflict\",\"field\":\"email\"}");
+  }
+
+  @Test
+  @SuppressWarnings("serial")
+  void an_ended_run_is_a_conflict_and_an_unknown_one_is_not_found() {
+    NotActiveException refusal = new NotActiveException("refused") {};
+    assertThat(NotActiveMapper.statusOf(refusal)).isEqualTo(CONFLICT);
+    refusal.initCause(new NoSuchChildException("unknown"));
+    assertThat(NotActiveMapper.statusOf(refusal).getStatusCode()).isEqualTo(404);
   }
 
   @Test

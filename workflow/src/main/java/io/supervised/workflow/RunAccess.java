@@ -1,6 +1,7 @@
 package io.supervised.workflow;
 
 import io.supervised.Entities;
+import io.supervised.NoSuchChildException;
 import io.supervised.workflow.Protocol.RunCommand;
 import io.supervised.workflow.Protocol.RunRequest;
 import io.supervised.workflow.Protocol.SentSignal;
@@ -22,7 +23,11 @@ record RunAccess(Entities<?> runs, Entities<WorkflowInbox> inboxes, String id) {
   }
 
   Committed require() {
-    return read().orElseThrow(() -> Messages.unknownRun(name()));
+    return read().orElseThrow(() -> {
+      RunNotActiveException unknown = Messages.unknownRun(name());
+      unknown.initCause(new NoSuchChildException(String.valueOf(unknown.getMessage())));
+      return unknown;
+    });
   }
 
   String name() {

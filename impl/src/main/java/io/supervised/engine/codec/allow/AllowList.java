@@ -165,7 +165,7 @@ public final class AllowList {
   }
 
   private static boolean isOwnException(Class<?> type) {
-    return SupervisedException.class.isAssignableFrom(type)
+    return Throwable.class.isAssignableFrom(type)
         && type.getPackageName().equals(SupervisedException.class.getPackageName());
   }
 }
