@@ -2,6 +2,7 @@ package io.supervised;
 
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.ValueCodec;
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -463,5 +464,17 @@ public interface Supervisor {
    */
   default ValueCodec codec(Class<?> bean) {
     throw new UnsupportedOperationException("codec");
+  }
+
+  /**
+   * Checks the user of this thread as a call would, for a library that answers without one. It uses the annotations on
+   * this node, and has no effect unless {@code supervised.context.enforce-roles} is {@code true}.
+   *
+   * @param bean a supervised class
+   * @param method one of its methods
+   * @throws CallDeniedException if the user may not call that method
+   */
+  default void checkRoles(Class<?> bean, Method method) {
+    throw new UnsupportedOperationException("checkRoles");
   }
 }

@@ -9,6 +9,7 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChangingResult;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.call.frame.CallHeaders;
 import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.child.bean.EntityType;
@@ -33,6 +34,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
   final List<SupervisedBean> beans;
+  final ContextPropagation propagation;
   final StartupCalls startupCalls = new StartupCalls();
   private final Duration deadline;
   private final boolean queriesBlock;
@@ -52,6 +54,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
             .filter(store -> store.isShared() && store.policy().refuses())
             .isPresent();
     this.beans = beans;
+    this.propagation = configuration.calls().propagation();
   }
 
   EntityType entityType(Class<?> type) {

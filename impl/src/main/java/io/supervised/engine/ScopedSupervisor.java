@@ -32,6 +32,7 @@ import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.ValueCodec;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -247,6 +248,11 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public ValueCodec codec(Class<?> bean) {
     return new BeanValueCodec(slot, bean);
+  }
+
+  @Override
+  public void checkRoles(Class<?> bean, Method method) {
+    slot.propagation.checkRoles(bean, method);
   }
 
   @Override

@@ -98,6 +98,19 @@ class LockCommandsTest {
   }
 
   @Test
+  void a_rate_limit_neither_prevents_a_restore_nor_forgets_its_permits(@TempDir Path directory) {
+    String file = directory.resolve("backup").toString();
+    RateLimits limits = node.get(RateLimits.class);
+    Rate rate = new Rate(2, Duration.ofHours(1));
+    assertThat(limits.tryAcquire("mail", rate)).isZero();
+    command("backup", file);
+    assertThat(limits.tryAcquire("mail", rate)).isZero();
+
+    assertThat(command("restore", file, "--json")).contains("\"skipped\":0");
+    assertThat(limits.tryAcquire("mail", rate)).isPositive();
+  }
+
+  @Test
   void a_restore_counts_no_lock_or_rate_limit_among_the_remaining_children(@TempDir Path directory)
       throws InterruptedException {
     String file = directory.resolve("backup").toString();

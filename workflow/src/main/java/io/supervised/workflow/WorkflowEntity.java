@@ -13,6 +13,7 @@ import io.supervised.Receive;
 import io.supervised.Supervisor;
 import io.supervised.Undeliverable;
 import io.supervised.UnitOfWork;
+import io.supervised.spi.DefinesRoles;
 import io.supervised.spi.Operable;
 import io.supervised.workflow.Protocol.ContinueRun;
 import io.supervised.workflow.Protocol.ContinueRunInUnit;
@@ -62,6 +63,7 @@ public abstract class WorkflowEntity<I extends @Nullable Object, R extends @Null
 
   WorkflowEntity() {}
 
+  @DefinesRoles
   abstract R run(Steps steps, I input);
 
   @PostConstruct
@@ -136,14 +138,10 @@ public abstract class WorkflowEntity<I extends @Nullable Object, R extends @Null
     index();
   }
 
-  /** Also takes the mail of a deleted run, which would otherwise be parked. */
   @Override
-  @Creates
   @PermitAll
   public void receiveRunMail(RunMail mail) {
-    if (journal == null) {
-      runSupervisor.terminateChild(runContext.name());
-    } else if (journal.run.equals(mail.run())) {
+    if (journal != null && journal.run.equals(mail.run())) {
       driver.receive(journal, mail.request());
       index();
     }

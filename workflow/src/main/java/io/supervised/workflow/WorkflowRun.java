@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * safely be repeated after an {@link io.supervised.OutcomeUnknownException}. In a unit of work, a start, signal or
  * cancellation commits with the unit, which waits for a running step. Thread-safe.
  *
+ * <p>If roles are enforced, every operation fails with {@link io.supervised.CallDeniedException} unless the user satisfies
+ * the security annotations of both the workflow's class and its method {@code run}.
+ *
  * @param <I> the input
  * @param <R> the result
  */
@@ -29,28 +32,35 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
   private final RunAccess access;
   private final String id;
 
+  /** Precedes each read of the committed state, which checks no role itself. */
+  private final Runnable roleCheck;
+
   WorkflowRun(
       Entities<? extends Workflow<I, R>> runs,
       Entities<WorkflowInbox> inboxes,
       String id,
-      Values values) {
+      Values values,
+      Runnable roleCheck) {
     this.runs = runs;
     this.access = new RunAccess(runs, inboxes, id);
     this.id = id;
     this.values = values;
+    this.roleCheck = roleCheck;
   }
 
   /**
    * Starts the run, and returns once that is replicated. Its steps get the call context of this thread.
+   * Outside units of work, it does not wait for a step of a run that already exists.
    *
    * @param input copied now; may be null
    * @return false if a run with this id exists, even one that has ended or has another input
    * @throws io.supervised.SerializationException if the input cannot be stored
    */
   public boolean start(I input) {
+    roleCheck.run();
     Object stored = values.store(input);
     Workflow<I, R> entity = runs.get(id);
-    return entity.startRun(stored);
+    return access.read().isEmpty() && entity.startRun(stored);
   }
 
   /**
@@ -92,6 +102,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
   }
 
   private void post(RunRequest request) {
+    roleCheck.run();
     access.post(request, () -> {
       try {
         runs.get(id).announceRunRequest(request == RunCommand.CANCEL);
@@ -101,8 +112,9 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
     });
   }
 
-  /** {@return the committed progress; empty if the run does not exist} It neither activates the run nor checks a role. */
+  /** {@return the committed progress; empty if the run does not exist} It does not activate the run. */
   public Optional<History> history() {
+    roleCheck.run();
     return access.read().map(RunAccess.Committed::history);
   }
 
@@ -113,6 +125,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
    * @throws RunNotActiveException if the run does not exist
    */
   public byte[] export() {
+    roleCheck.run();
     return values.codec().encode(List.of(id, access.require().journal()));
   }
 

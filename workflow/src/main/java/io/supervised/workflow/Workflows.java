@@ -5,7 +5,9 @@ import io.supervised.EntityQuery;
 import io.supervised.Supervisor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.lang.reflect.Method;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class Workflows {
+
+  /** Has the same roles as every call to a run. */
+  private static final Method START = Stream.of(WorkflowEntity.class.getDeclaredMethods())
+      .filter(method -> method.getName().equals("startRun"))
+      .findAny()
+      .orElseThrow();
 
   @Inject
   Supervisor supervisor;
@@ -43,7 +51,11 @@ public class Workflows {
       Class<? extends Workflow<I, R>> type, String id) {
     WorkflowRules.check(type);
     return new WorkflowRun<>(
-        supervisor.entities(type), inboxes, id, new Values(supervisor.codec(type)));
+        supervisor.entities(type),
+        inboxes,
+        id,
+        new Values(supervisor.codec(type)),
+        () -> supervisor.checkRoles(type, START));
   }
 
   /**
@@ -52,8 +64,10 @@ public class Workflows {
    *
    * @param type the workflow
    * @return the query, which has not run yet
+   * @throws io.supervised.CallDeniedException if the user of this thread lacks the roles of the workflow
    */
   public EntityQuery query(Class<? extends Workflow<?, ?>> type) {
+    supervisor.checkRoles(type, START);
     return supervisor.entities(type).query();
   }
 

@@ -214,6 +214,13 @@ public final class CallContexts {
     }
 
     @Override
+    public void checkRoles(Class<?> bean, Method method) {
+      if (options.enforceRoles()) {
+        rules.check(bean, method, user.current());
+      }
+    }
+
+    @Override
     public void resume(List<String> entries, Runnable code) {
       if (participants().isEmpty()) {
         traces.resume(entries, code);

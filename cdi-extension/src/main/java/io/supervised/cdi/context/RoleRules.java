@@ -1,6 +1,7 @@
 package io.supervised.cdi.context;
 
 import io.supervised.engine.base.stub.Declarations;
+import io.supervised.spi.DefinesRoles;
 import jakarta.annotation.security.DeclareRoles;
 import jakarta.annotation.security.DenyAll;
 import jakarta.annotation.security.PermitAll;
@@ -19,8 +20,8 @@ final class RoleRules {
 
   private record BeanMethod(Class<?> bean, Method method) {}
 
-  /** Empty for an unrestricted method. */
-  private final Map<BeanMethod, Optional<List<String>>> allowed = new ConcurrentHashMap<>();
+  /** A caller needs one role of each list. */
+  private final Map<BeanMethod, List<List<String>>> allowed = new ConcurrentHashMap<>();
 
   /** The roles that a bean names. Containers cannot list a user's roles, so the caller's node tests each of these. */
   static Stream<String> rolesOf(Class<?> bean) {
@@ -33,28 +34,57 @@ final class RoleRules {
   }
 
   void check(Class<?> bean, Method method, Identity caller) {
-    List<String> roles =
-        allowed.computeIfAbsent(new BeanMethod(bean, method), RoleRules::read).orElse(null);
-    if (roles != null && roles.stream().noneMatch(caller::isInRole)) {
-      throw roles.isEmpty()
-          ? ContextLog.LOG.deniedToAll(bean.getName(), method.getName())
-          : ContextLog.LOG.denied(bean.getName(), method.getName(), roles);
+    for (List<String> roles :
+        allowed.computeIfAbsent(new BeanMethod(bean, method), RoleRules::read)) {
+      if (roles.stream().noneMatch(caller::isInRole)) {
+        throw roles.isEmpty()
+            ? ContextLog.LOG.deniedToAll(bean.getName(), method.getName())
+            : ContextLog.LOG.denied(bean.getName(), method.getName(), roles);
+      }
     }
+  }
+
+  private static List<List<String>> read(BeanMethod called) {
+    Class<?> bean = called.bean();
+    return definingMethod(called)
+        .map(defining -> Stream.concat(
+            nearestRule(placesOf(bean, defining)).stream(),
+            nearestRule(Declarations.typesOf(bean)).stream()))
+        .orElseGet(() -> nearestRule(placesOf(bean, called.method())).stream())
+        .toList();
+  }
+
+  /** The method that {@linkplain DefinesRoles defines the roles} of the called one. */
+  private static Optional<Method> definingMethod(BeanMethod called) {
+    Declarations declarations = Declarations.of(called.bean(), called.method());
+    if (Stream.of(DenyAll.class, RolesAllowed.class, PermitAll.class)
+        .anyMatch(own -> declarations.onMethod(own).isPresent())) {
+      return Optional.empty();
+    }
+    return declarations.methods().stream()
+        .flatMap(declared -> Stream.of(declared.getDeclaringClass().getDeclaredMethods()))
+        .filter(sibling -> sibling.isAnnotationPresent(DefinesRoles.class))
+        .findFirst();
   }
 
   /**
    * The method overrides its declaring class, as Jakarta Annotations specifies. If neither is annotated, overridden declarations and
    * finally the bean class apply, so that inheritance does not open a method by accident.
    */
-  private static Optional<List<String>> read(BeanMethod called) {
+  private static List<AnnotatedElement> placesOf(Class<?> bean, Method method) {
     List<AnnotatedElement> places = new ArrayList<>();
-    for (Method declared : Declarations.of(called.bean(), called.method()).methods()) {
+    for (Method declared : Declarations.of(bean, method).methods()) {
       places.add(declared);
       if (!isInherited(declared)) {
         places.add(declared.getDeclaringClass());
       }
     }
-    places.add(called.bean());
+    places.add(bean);
+    return places;
+  }
+
+  /** The roles that the first annotated place allows; empty if nothing is restricted. */
+  private static Optional<List<String>> nearestRule(List<? extends AnnotatedElement> places) {
     for (AnnotatedElement place : places) {
       if (place.isAnnotationPresent(DenyAll.class)) {
         return Optional.of(List.of());

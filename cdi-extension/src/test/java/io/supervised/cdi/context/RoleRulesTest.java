@@ -3,8 +3,11 @@ package io.supervised.cdi.context;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.supervised.spi.DefinesRoles;
+import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,5 +44,59 @@ class RoleRulesTest {
                 .check(Till.class, method, new Identity(Optional.of("ada"), Set.of(each))))
             == null)
         .containsExactly(role);
+  }
+
+  public abstract static class Library<T> {
+    @DefinesRoles
+    abstract void run(T input);
+
+    public void start() {}
+
+    @PermitAll
+    public void open() {}
+  }
+
+  static class OnMethod extends Library<String> {
+    @Override
+    @RolesAllowed("a")
+    void run(String input) {}
+  }
+
+  @RolesAllowed("b")
+  static class OnBoth extends OnMethod {}
+
+  @RolesAllowed("b")
+  abstract static class Department extends Library<String> {}
+
+  static class OnSuperclass extends Department {
+    @Override
+    void run(String input) {}
+  }
+
+  static class OnOverload extends Library<String> {
+    @Override
+    void run(String input) {}
+
+    @RolesAllowed("a")
+    void run(Integer other) {}
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OnMethod, start, a a+b",
+    "OnSuperclass, start, b a+b",
+    "OnBoth, start, a+b",
+    "OnBoth, open, a b a+b",
+    "OnOverload, start, a b a+b"
+  })
+  void a_library_method_has_the_roles_of_the_defining_method_and_of_the_class(
+      String type, String name, String admitted) throws Exception {
+    Class<?> bean = Class.forName(RoleRulesTest.class.getName() + "$" + type);
+    Method method = bean.getMethod(name);
+    assertThat(List.of("a", "b", "a+b"))
+        .filteredOn(roles -> catchThrowable(() -> new RoleRules()
+                .check(bean, method, new Identity(Optional.of("ada"), Set.of(roles.split("\\+")))))
+            == null)
+        .containsExactly(admitted.split(" "));
   }
 }

@@ -38,6 +38,9 @@ public interface ContextPropagation {
    */
   Scope enter(Class<?> bean, Method method, List<String> context);
 
+  /** Throws if {@link #enter} would deny a call of the current thread. */
+  default void checkRoles(Class<?> bean, Method method) {}
+
   /** Runs code of a child in a context that was captured earlier, without a check of roles. */
   default void resume(List<String> context, Runnable code) {
     code.run();

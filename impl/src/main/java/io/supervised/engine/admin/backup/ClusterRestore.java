@@ -112,7 +112,7 @@ public final class ClusterRestore {
 
   /** Whether an {@linkplain #isUnused unused} cluster cannot have this child. */
   public static boolean showsUse(SavedChild child) {
-    return !child.name().startsWith(LockTable.PREFIX) && RestoreOrder.isOccupied(child.readEntry());
+    return !LockTable.isLockOrRateLimit(child.name()) && RestoreOrder.isOccupied(child.readEntry());
   }
 
   private Optional<String> anyOccupied() {
@@ -121,7 +121,7 @@ public final class ClusterRestore {
       for (String name : node.namesIn(home)) {
         int segment = node.lookup().segmentOf(name);
         TombstoneHorizon horizon = horizons.computeIfAbsent(segment, node.lookup()::horizon);
-        if (!name.startsWith(LockTable.PREFIX)
+        if (!LockTable.isLockOrRateLimit(name)
             && isOccupied(node.lookup().key(segment, name), horizon)) {
           return Optional.of(name);
         }

@@ -4,11 +4,18 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.admin.http.Warning;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.RecordPages;
+import io.supervised.engine.child.ledger.UnitFacts.Intent;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildLocator;
+import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
@@ -31,6 +38,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes a verified backup into the cluster in three passes, during a {@link ClusterPause}. The first loads the
@@ -167,18 +175,20 @@ final class RestoreRun {
 
   /**
    * Counts the children that the backup lacks, except locks and rate limits, which fit any restored state. It ends the
-   * keys among them, which would replay the result of a unit of work that the restore has undone.
+   * keys among them, which would replay the result of a unit of work that the restore has undone. It also ends the
+   * inboxes, which would repeat or suppress the requests to a restored run, unless a remaining run still needs them.
    */
   private void reviewNewerChildren() {
     Deque<CompletableFuture<Reply>> pending = new ArrayDeque<>();
     for (int home = 0; home < node.segments(); home++) {
       node.registry().listings().currentIn(home, List.of()).forEach((name, entry) -> {
+        boolean inbox = name.startsWith(EntityType.WORKFLOW_INBOXES + "/");
         if (!BackupContext.isName(name)
-            || name.startsWith(LockTable.PREFIX)
-            || name.startsWith(LockTable.RATE_LIMIT_BEAN + "-")
-            || !isNewer(name, entry)) {
+            || LockTable.isLockOrRateLimit(name)
+            || !isNewer(name, entry)
+            || (inbox && mayHaveMailForNewerChild(name))) {
           return;
-        } else if (name.startsWith(EntityType.UNIT_KEYS + "/")) {
+        } else if (inbox || name.startsWith(EntityType.UNIT_KEYS + "/")) {
           String registrar = RegistrarNames.of(node.lookup().segmentOf(name));
           pending.add(node.submit(registrar, holder -> holder.terminate(name, id, true)));
           if (pending.size() == MAX_PENDING_TERMINATIONS) {
@@ -190,6 +200,36 @@ final class RestoreRun {
       });
     }
     pending.forEach(node::await);
+  }
+
+  private boolean mayHaveMailForNewerChild(String sender) {
+    int segment = node.lookup().segmentOf(sender);
+    RecordPages.Copy whole = RecordPages.inline(
+        recordOf(segment, sender),
+        page ->
+            recordOf(segment, RegistryLookup.pageName(segment, sender, page)).bytes());
+    if (!whole.gaps().isEmpty()) {
+      return true; // the sender reports its damage
+    }
+    Stream<Snapshot> prepared =
+        Stream.ofNullable(Ledger.unitsOf(whole.record()).intent()).map(Intent::next);
+    return Stream.concat(Stream.of(whole.record()), prepared)
+        .flatMap(record -> Ledger.of(record).outbox().stream())
+        .map(PendingMessage::receiver)
+        .distinct()
+        .anyMatch(receiver -> node.registry()
+            .locate(receiver)
+            .entry()
+            .filter(entry -> isNewer(receiver, entry))
+            .isPresent());
+  }
+
+  private Snapshot recordOf(int segment, String name) {
+    return node.registry()
+        .readState(node.lookup().key(segment, name), Consistency.ACKNOWLEDGED)
+        .flatMap(ChildEntry::savedState)
+        .map(DesiredState.SavedState::state)
+        .orElse(Snapshot.NONE);
   }
 
   private boolean isNewer(String name, ChildEntry atHome) {
@@ -208,11 +248,11 @@ final class RestoreRun {
   }
 
   /**
-   * An existing lock may be held, and needs nothing from the backup: the restore marker raises its fence. A tombstone is no reason to end a child
-   * that was started after it.
+   * An existing lock may be held, and needs nothing from the backup: the restore marker raises its fence. An existing
+   * rate limit knows the latest permits. A tombstone is no reason to end a child that was started after it.
    */
   private static boolean yields(SavedChild child) {
-    return child.name().startsWith(LockTable.PREFIX)
+    return LockTable.isLockOrRateLimit(child.name())
         || RestoreOrder.isTemporaryTombstone(child.readEntry());
   }
 

@@ -46,6 +46,11 @@ public record LockTable(NodeWiring parts) {
       Optional<String> owner,
       Optional<Instant> since) {}
 
+  /** Whether a child is a lock or a rate limit. Both fit any restored state. */
+  public static boolean isLockOrRateLimit(String child) {
+    return child.startsWith(PREFIX) || child.startsWith(RATE_LIMIT_BEAN + "-");
+  }
+
   /** Empty if this node has no {@code supervised-lock}. */
   public Optional<SupervisedBean> bean() {
     return parts.names.beans().stream().filter(bean -> bean.name().equals(BEAN)).findFirst();

@@ -21,6 +21,9 @@ public record EntityType(String name) {
   /** The built-in type that stores the idempotency keys of ordinary beans. The application is not told of their end. */
   public static final String UNIT_KEYS = "supervised-unit-key";
 
+  /** The type of {@code supervised-workflow} that forwards the requests for one run. Its messages end with that run. */
+  public static final String WORKFLOW_INBOXES = "supervised-workflow-inbox";
+
   private static final char SEPARATOR = '/';
   private static final char ESCAPE = '\u2426';
   private static final int FLIPPED_BITS = 0x2400;

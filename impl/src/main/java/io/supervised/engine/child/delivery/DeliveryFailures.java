@@ -6,6 +6,7 @@ import io.supervised.OverloadedException;
 import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.commit.Refusals;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Attempts.Status;
@@ -46,10 +47,13 @@ public final class DeliveryFailures {
     this.unsettledUntil = inheritsAttempts ? now() + node.transport().deadline().toMillis() : 0;
   }
 
-  /** The progress of a message after an attempt that began at the given time; empty if the message was applied nevertheless. */
+  /** The progress of a message after an attempt that began at the given time; empty if the message was applied nevertheless, or is for a deleted run. */
   Optional<Attempts> ofAttempt(PendingMessage message, Throwable cause, long begun) {
     if (message.isEvent()) { // it may be repeated, so a doubt does not matter
       return Optional.of(of(message, cause));
+    } else if (cause instanceof NoSuchChildException
+        && child.bean().name().equals(EntityType.WORKFLOW_INBOXES)) {
+      return Optional.empty();
     } else if (child.isTerminating() && DeliveryRules.maySignalDeadlock(cause)) {
       stalledTermination = true;
     }
