@@ -20,6 +20,7 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ClusterUnits;
 import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.metrics.ClusterHistory;
 import io.supervised.engine.feature.query.QueryRunner;
 import io.supervised.engine.node.Node;
@@ -71,14 +72,22 @@ final class AdminWiring {
     EntityRoutes entities = new EntityRoutes(
         parts.directory, supervisor, plan.beans(), configuration.supervisors().keySet());
     OperableRoutes operables = new OperableRoutes(supervisor, plan.beans());
-    record Details(Optional<?> lock, List<?> jobs, Optional<?> didYouMean, Optional<?> operable) {}
+    WorkflowGuard workflows = new WorkflowGuard(plan.beans());
+    record Details(
+        Optional<?> lock,
+        List<?> jobs,
+        Optional<?> didYouMean,
+        Optional<?> operable,
+        Optional<String> terminationWarning) {}
     AdminRouteTable routes = AdminRoutes.of(
         context,
+        workflows,
         child -> new Details(
             LockRoutes.explain(locks, child),
             jobs.of(child),
             entities.withId(child),
-            Optional.of(true).filter(yes -> operables.isOperable(child))));
+            Optional.of(true).filter(yes -> operables.isOperable(child)),
+            workflows.terminationWarning(child)));
     jobs.addTo(routes);
     operables.addTo(routes);
     new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);

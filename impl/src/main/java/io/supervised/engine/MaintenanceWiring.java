@@ -6,6 +6,7 @@ import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.OperatorEndpoint;
+import io.supervised.engine.admin.operator.StuckRuns;
 import io.supervised.engine.admin.operator.WriteRecorder;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.replica.WriteRule;
@@ -28,6 +29,7 @@ final class MaintenanceWiring {
     BooleanSupplier leased = () -> WriteRule.mayWrite(parts.loop.stateNow(), HeldSegments.LOCAL);
     parts.serveAtRegistrars(registrar ->
         new OperatorEndpoint(registrar, operator, parts.threads.internalCallbacks(), leased));
+    StuckRuns.install(operator);
 
     RestorePause pause = parts.segments.pause();
     // A restore overwrites no lock, and holders must be able to renew theirs.

@@ -21,7 +21,7 @@ record OperatorConsole(RunAccess run, boolean lacksReminder, Runnable beforeCanc
     facts.put("started", format(history.started()));
     history.failure().ifPresent(failure -> facts.put("failure", failure));
     List<String> actions = new ArrayList<>();
-    // An operator may have discarded the reminder.
+    // A node of an earlier release lets an operator discard the reminder.
     if (history.status() == WorkflowStatus.STUCK
         || (lacksReminder && !history.status().isFinal())) {
       actions.add("resume");

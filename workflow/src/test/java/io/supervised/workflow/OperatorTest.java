@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.supervised.ChildContext;
+import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
+import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.Chromium;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.junit.SupervisedCluster;
+import io.supervised.junit.TestNode;
 import io.supervised.workflow.Payments.Receipt;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,6 +25,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,23 +50,34 @@ class OperatorTest extends ScriptedRuns {
   void an_operator_finds_reads_and_resumes_a_passivated_stuck_run() {
     playUntilStuck();
     String child = "scripted/" + id;
-    command("discard", "--all");
-    cluster.elapse(Duration.ofHours(25));
+    passivate(child);
     await()
         .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(command("problems")).contains("delivery-parked", child));
+        .untilAsserted(() ->
+            assertThat(command("problems")).contains("workflow-stuck", "delivery-parked", child));
+    assertThat(command("parked", "--json")).contains("\"stuckRuns\":[{\"child\":\"" + child);
+    assertThat(command("discard", "--all")).contains("SUPV04221", child);
+    assertThat(command("discard", "--bean=scripted")).contains("SUPV04221", child);
+    for (String which : List.of("--parked", "reminder:workflow-stuck", "reminder:workflow")) {
+      assertThat(command("discard", child, which)).contains("SUPV04221");
+    }
+    command("retry", child, "reminder:workflow");
+    command("restart", child);
+    awaitProblem("workflow-stuck");
     assertThat(command("deliveries", child)).contains("workflow-stuck", "a bug");
     assertThat(command("inspect", child))
         .contains("STUCK", "SUPV08712", "charge", "DONE", "resume", "cancel");
 
     command("retry", "--bean=scripted");
     assertStuck("a bug");
+    awaitProblem("workflow-stuck");
     deploy(steps -> effect(steps, "charge", "ship"));
     command("act", child, "resume");
     assertEnded(WorkflowStatus.COMPLETED, "charge", "ship");
     await()
         .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(command("problems")).doesNotContain("delivery-parked"));
+        .untilAsserted(() ->
+            assertThat(command("problems")).doesNotContain("workflow-stuck", "delivery-parked"));
   }
 
   @Test
@@ -76,13 +93,153 @@ class OperatorTest extends ScriptedRuns {
     assertEnded(WorkflowStatus.CANCELLED, "charge", "refund");
 
     play(steps -> steps.sleep("pause", DAY));
-    command("discard", "scripted/" + id, "reminder:workflow");
+    assertThat(command("discard", "scripted/" + id, "reminder:workflow")).contains("SUPV04221");
+    command("retry", "scripted/" + id, "reminder:workflow");
+    assertThat(history().status()).isEqualTo(WorkflowStatus.RUNNING);
     cluster.advanceTime(DAY.multipliedBy(2));
-    command("act", "scripted/" + id, "resume");
     assertEnded(WorkflowStatus.COMPLETED);
     assertThat(command("inspect", "scripted/none")).contains("SUPV");
     assertThat(command("inspect", "stock/tea")).contains("Operable");
     assertThat(stocks.count()).isZero();
+  }
+
+  @Test
+  void a_stuck_run_is_listed_on_another_node_and_after_its_node_has_left() {
+    playUntilStuck();
+    String child = "scripted/" + id;
+    TestNode other = cluster.start();
+    command("move", child, other.name());
+    await().atMost(PATIENCE).until(() -> cluster.nodeOf(child).equals(other));
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(command("parked", "--json")).contains("stuckRuns"));
+    assertThat(command("discard", child, "--parked")).contains("SUPV04221");
+
+    passivate(child);
+    other.stop();
+    awaitProblem("workflow-stuck");
+  }
+
+  @Test
+  void a_run_whose_reminder_an_earlier_release_has_discarded_is_resumed() {
+    WorkflowRun<String, String> stalled = workflows.of(Nudging.class, "stalled");
+    stalled.start("");
+    cluster.awaitDeliveries();
+    command("discard", "nudging/stalled", "--parked");
+    cluster.node(0).supervisor().entities(Nudging.class).get("stalled").loseReminder();
+    cluster.advanceTime(DAY.multipliedBy(2));
+    assertThat(command("act", "nudging/stalled", "resume")).doesNotContain("SUPV");
+    assertThat(resultOf(stalled)).isEqualTo("done");
+  }
+
+  /** Has a parked reminder of its own while it sleeps. */
+  @SupervisedEntity
+  public static class Nudging extends Workflow<String, String> {
+    @Inject
+    ChildContext self;
+
+    @Override
+    protected String run(Steps steps, String input) {
+      steps.run("remind", key -> self.remind("nudge", Duration.ZERO, "nudge"));
+      steps.sleep("pause", DAY);
+      return "done";
+    }
+
+    @Receive
+    public void nudge(String message) {
+      throw new ArithmeticException(message);
+    }
+
+    public void loseReminder() {
+      self.cancelReminder("workflow");
+    }
+  }
+
+  @Test
+  void a_parked_delivery_of_a_step_is_no_stuck_run_and_can_be_discarded() {
+    workflows.of(Nudging.class, "1").start("");
+    awaitProblem("delivery-parked");
+    assertThat(command("problems")).doesNotContain("workflow-stuck");
+    passivate("nudging/1");
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(command("problems"))
+            .contains("delivery-parked")
+            .doesNotContain("workflow-stuck"));
+    assertThat(command("discard", "--bean=nudging", "--json"))
+        .contains("\"complete\":true", "\"deliveries\":1");
+    assertThat(command("terminate-entities", "nudging", "--yes")).contains("SUPV04224");
+  }
+
+  @Test
+  void the_mail_of_an_inbox_is_neither_discarded_nor_edited(@TempDir Path folder)
+      throws IOException {
+    CountDownLatch release = new CountDownLatch(1);
+    start(steps -> {
+      steps.run("busy", key -> {
+        effects.add("busy");
+        release.await();
+      });
+      effect(steps, steps.await("go", GO, DAY).orElseThrow());
+    });
+    Supervisor supervisor = cluster.node(0).supervisor();
+    String inbox = "supervised-workflow-inbox/"
+        + supervisor
+            .entities(Scripted.class)
+            .read(id, RunAccess.Committed.class)
+            .orElseThrow()
+            .journal()
+            .run;
+    try {
+      await().atMost(PATIENCE).until(() -> effects.contains("busy"));
+      run.signal(GO, "key", "ship");
+      String mail = command("deliveries", inbox).replaceFirst("(?s).*(message:\\S+).*", "$1");
+      assertThat(command("discard", inbox, mail)).contains("SUPV04222", id);
+      assertThat(edit(folder, inbox, "\"ship\"", "\"other\"")).contains("SUPV04223");
+    } finally {
+      release.countDown();
+    }
+    assertEnded(WorkflowStatus.COMPLETED, "busy", "ship");
+    assertThat(command("terminate", inbox)).contains("SUPV04225");
+  }
+
+  @Test
+  void an_edit_repairs_a_run_but_cannot_hide_or_stall_it(@TempDir Path folder) throws IOException {
+    play(steps -> {
+      effect(steps, "ship " + Integer.parseInt(steps.call("count", key -> "two")));
+      steps.sleep("pause", DAY);
+    });
+    String child = "scripted/" + id;
+    assertThat(edit(folder, child, "\"STUCK\"", "\"RUNNING\"")).contains("SUPV04223");
+    assertThat(edit(folder, child, "(\"blockage\": *)\\{[^}]*}", "$1null")).contains("SUPV04223");
+    assertThat(edit(folder, child, "(\"attempts\": *)1", "$12")).doesNotContain("SUPV");
+    assertThat(edit(folder, child, "\"two\"", "\"2\"")).doesNotContain("SUPV");
+    awaitProblem("workflow-stuck");
+    command("act", child, "resume");
+    awaitOperation(run, "pause");
+    assertThat(effects).containsExactly("ship 2");
+
+    assertThat(edit(folder, child, "\"PENDING\"", "\"DONE\"")).contains("SUPV04223");
+    assertThat(edit(folder, child, "\"2\"", "\"02\"")).doesNotContain("SUPV");
+    assertThat(command("terminate", child)).contains("SUPV04224");
+  }
+
+  private String edit(Path folder, String child, String pattern, String replacement)
+      throws IOException {
+    String state = command("state", child);
+    assertThat(state).containsPattern(pattern);
+    Path file =
+        Files.writeString(folder.resolve("state.json"), state.replaceFirst(pattern, replacement));
+    return command("replace-state", child, file.toString());
+  }
+
+  private void passivate(String child) {
+    cluster.elapse(Duration.ofHours(1));
+    await().atMost(PATIENCE).until(() -> cluster.node(0).supervisor().isPassivated(child));
+  }
+
+  private void awaitProblem(String kind) {
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(command("problems")).contains(kind));
   }
 
   @Test
@@ -91,14 +248,22 @@ class OperatorTest extends ScriptedRuns {
     assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
     playUntilStuck();
     try (Chromium page = new Chromium(profile)) {
-      page.open(cluster.node(0).get(ClusterSupervisor.class).adminUrl().orElseThrow()
-          + "#scripted%2F" + id);
+      page.open(cluster.node(0).get(ClusterSupervisor.class).adminUrl().orElseThrow());
+      page.awaitText("#problems tr:nth-child(2)", "workflow-stuck");
+      page.awaitText("#stuck", id);
+      page.screenshot(Path.of("target/screenshots/stuck-runs.png"));
+      page.click("#stuck button");
+      page.awaitText("#child-facts .badge.bad", "stuck");
+      page.awaitText("#child-deliveries", "reminder:workflow-stuck", "Retry");
+      assertThat(page.evaluate("document.getElementById('child').innerText"))
+          .doesNotContain("Discard");
       page.awaitText("#child-view", "STUCK", "a bug", "charge", "Resume");
       page.screenshot(Path.of("target/screenshots/stuck-run.png"));
       page.evaluate(
           "sessionStorage.setItem('token', '" + TOKEN + "'); window.confirm = () => true; ''");
       page.click("#view-actions [value=cancel]");
       page.awaitText("#child-view", "CANCELLED", "refund");
+      page.awaitText("#child-facts .badge.good", "active");
       assertThat(page.errors()).isEmpty();
     }
   }

@@ -71,6 +71,11 @@ class ReleasedRunsTest {
             .equalTo("status", WorkflowStatus.STUCK)
             .ids())
         .containsExactlyInAnyOrder("STUCK_BY_BUG", "STUCK_BY_CHANGE", "STUCK_IN_COMPENSATION");
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(backup.command("parked"))
+            .containsPattern(
+                "\"stuckRuns\":\\[(\\{\"child\":\"released-order/STUCK_\\w+\"},?){3}]"));
 
     environment.repair();
     run(Situation.COMPLETED)

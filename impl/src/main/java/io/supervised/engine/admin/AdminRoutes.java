@@ -9,6 +9,7 @@ import io.supervised.engine.admin.http.HttpRoute;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.node.event.NodeHealth;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,7 +50,8 @@ public final class AdminRoutes {
    *
    * @param details gives a record or map that adds members to the explanation of a child
    */
-  public static AdminRouteTable of(AdminContext node, Function<String, ?> details) {
+  public static AdminRouteTable of(
+      AdminContext node, WorkflowGuard workflows, Function<String, ?> details) {
     AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, page("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, page("page.css", "text/css"));
@@ -81,7 +84,8 @@ public final class AdminRoutes {
     for (String child : CHILD_PATHS) {
       routes.report(child, request -> reports.child(request, details));
       routes.post(child + "/restart", request -> restart(supervisor, request), "name");
-      routes.post(child + "/terminate", request -> terminate(supervisor, request), "name");
+      routes.post(
+          child + "/terminate", request -> terminate(supervisor, workflows, request), "name");
       routes.post(child + "/move", request -> move(supervisor, request), "name", "node");
     }
     routes.post("/api/drain", request -> drain(supervisor, request), "wait");
@@ -112,10 +116,12 @@ public final class AdminRoutes {
     return Response.DONE;
   }
 
-  private static Response terminate(Supervisor supervisor, Request request) {
+  private static Response terminate(
+      Supervisor supervisor, WorkflowGuard workflows, Request request) {
     String child = request.required("name");
+    record Result(boolean done, Optional<String> warning) {}
     return supervisor.terminateChild(child)
-        ? Response.DONE
+        ? Response.of(new Result(true, workflows.terminationWarning(child)))
         : Response.error(404, AdminLog.LOG.unknownChild(child));
   }
 

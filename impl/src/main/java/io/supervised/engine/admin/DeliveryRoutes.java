@@ -6,11 +6,13 @@ import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ParkedSweep;
+import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.operator.DeliveryList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -36,13 +38,25 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
     Map<String, Map<String, Integer>> answers = cluster.survey(node -> node.parked(limit + 1));
     Map<String, Integer> children = new TreeMap<>();
     answers.values().forEach(children::putAll);
+    record Run(String child) {}
     record Row(String child, int parked) {}
-    record Report(List<String> silentNodes, List<Row> children, boolean more) {}
+    record Report(
+        List<String> silentNodes,
+        Optional<List<Run>> stuckRuns,
+        List<Row> children,
+        boolean more) {}
     List<Row> rows = children.entrySet().stream()
         .limit(limit)
         .map(child -> new Row(child.getKey(), child.getValue()))
         .toList();
-    return new Report(cluster.silent(answers), rows, children.size() > limit);
+    List<Run> stuck = children.isEmpty()
+        ? List.of()
+        : cluster.stuckRuns(limit).stream().map(Run::new).toList();
+    return new Report(
+        cluster.silent(answers),
+        Optional.of(stuck).filter(runs -> !runs.isEmpty()),
+        rows,
+        children.size() > limit);
   }
 
   /** The selection is explicit, so that a missing or empty name cannot discard the deliveries of all children. */
@@ -77,6 +91,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
       Object due,
       Object period,
       int failures,
+      Optional<Boolean> drivesRun,
       String lastFailure) {}
 
   private static Delivery row(PendingDelivery delivery) {
@@ -88,6 +103,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
         delivery.parked() ? "" : delivery.due(),
         delivery.periodMillis() == 0 ? "" : Duration.ofMillis(delivery.periodMillis()),
         delivery.failures(),
+        Optional.of(true).filter(yes -> WorkflowGuard.drivesRun(delivery)),
         delivery.lastFailure());
   }
 

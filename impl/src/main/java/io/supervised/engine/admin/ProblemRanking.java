@@ -33,6 +33,8 @@ final class ProblemRanking {
       "link-broken",
       "node-missing",
       OTHERS,
+      "workflow-stuck",
+      "delivery-parked",
       "scheduled-run-failed",
       "store-maintenance",
       "hosts-changing",

@@ -5,6 +5,8 @@ import {clearDeliveries, refreshDeliveries} from './page-deliveries.js';
 import {badge, byId, childStatus, count, duration, figure, fill, link, make, note, time, update} from './page-view.js';
 
 let shown = null;
+let explained = {};
+let runStatus;
 let loadedState = '';
 const inspecting = new Set();
 
@@ -47,7 +49,7 @@ function runButton({child, method, running}) {
 
 function facts(child) {
   return [
-    ['Status', child.state && childStatus(child)],
+    ['Status', child.state && childStatus(child, runStatus && runStatus === 'STUCK')],
     ['Bean', child.bean],
     ['Node', child.node ?? child.holder],
     ['Since (UTC)', time(child.since)],
@@ -59,6 +61,8 @@ function facts(child) {
       + `p99 ${duration(child.p99Millis)}, ${figure(child.busyPercent)} % busy`],
   ].filter(([, value]) => value).flatMap(([label, value]) => [make('dt', {}, label), make('dd', {}, value)]);
 }
+
+const showFacts = () => update(byId('child-facts'), [explained, runStatus], () => facts(explained));
 
 const capitalize = text => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -74,6 +78,8 @@ async function refreshView(name) {
   const {rows = [], actions = [], ...own} = await get('child/inspect', {name}).catch(failed => ({error: failed.message}));
   inspecting.delete(name);
   if (name === shown) {
+    runStatus = own.workflow;
+    showFacts();
     update(byId('view-facts'), own, () => Object.entries(own).flatMap(([label, value]) => [make('dt', {}, capitalize(label)), make('dd', {}, value)]));
     fill('view-rows', Object.keys(rows[0] ?? {}).map((key, at, keys) => [capitalize(key), row => row[key], at === keys.length - 1 ? 'long' : '']), rows);
     update(byId('view-actions'), [name, actions], () => actions.flatMap(action => [actionButton(name, action), ' ']));
@@ -91,7 +97,8 @@ export async function refreshChild() {
     update(byId('child-similar'), child.didYouMean, () => (child.didYouMean ?? []).flatMap(name => ['Did you mean ', link(name, () => openChild(name)), '? ']));
     byId('child-existing').hidden = !child.exists;
     byId('child-scheduled').hidden = !child.jobs.length;
-    update(byId('child-facts'), child, () => facts(child));
+    explained = child;
+    showFacts();
     fill('child-jobs', withoutChild(JOB_COLUMNS), child.jobs);
     fill('child-events', withoutChild(EVENT_COLUMNS), child.events.reverse(), 'No events since this node joined');
     if (!child.exists || !child.operable) {
@@ -110,6 +117,7 @@ export async function refreshChild() {
 /** Puts the name into the URL, so that the link can be shared. */
 export async function openChild(name) {
   shown = name;
+  runStatus = undefined;
   showState('');
   clearDeliveries();
   byId('child-view').hidden = true;
@@ -172,7 +180,8 @@ const DONE = {restart: 'was restarted.', move: 'was moved.', terminate: 'was ter
 
 byId('child-actions').addEventListener('click', ({target}) => {
   const [name, action] = [shown, target.dataset.action];
-  if (action && (action !== 'terminate' || confirm(`Terminate ${name} and delete its state?`))) {
+  const warning = explained.terminationWarning ? `\n\n${explained.terminationWarning}.` : '';
+  if (action && (action !== 'terminate' || confirm(`Terminate ${name} and delete its state?${warning}`))) {
     const query = action === 'move' ? {name, node: byId('target').value} : {name};
     act(target, () => post('child/' + action, query).then(() => name + ' ' + DONE[action]));
   }

@@ -22,15 +22,16 @@ const columns = (name, openChild) => [
   ['Due (UTC)', row => [time(row.due), detail(row.period && 'every ' + row.period.slice(2).toLowerCase())]],
   ['Failures', row => failures(row.failures), 'number'],
   ['Status', row => [badge(row.status, TONES[row.status]), detail(row.lastFailure)], 'long'],
-  ['', ({id, status}) => [
+  ['', ({id, status, drivesRun}) => [
     status === 'pending' ? '' : button('Retry', name, id, () => true, 'is being retried.'), ' ',
-    button('Discard', name, id, () => confirm(`Discard ${id} of ${name}? This cannot be undone.`), 'was discarded.'),
+    drivesRun ? '' : button('Discard', name, id, () => confirm(`Discard ${id} of ${name}? This cannot be undone.`), 'was discarded.'),
   ], 'number'],
 ];
 
 function show(tableColumns, rows, hint) {
   byId('child-pending').hidden = !rows.length && !hint;
   byId('child-parked').hidden = !rows.some(row => row.status === 'parked');
+  byId('child-parked-discard').hidden = rows.some(row => row.status === 'parked' && row.drivesRun);
   fill('child-deliveries', tableColumns, rows);
   note('child-deliveries-note', hint);
 }

@@ -38,12 +38,16 @@ const STATUS_TONES = {ACTIVE: 'good', PASSIVATED: 'soft', GIVEN_UP: 'bad'};
 /** The node that serves this page, as of its last status. */
 export const answering = {node: '', quorum: true};
 
+/** The names of the listed stuck workflow runs. */
+export const stuckRuns = new Set();
+
 /** A node without quorum has stopped its own children, and knows nothing current of the others. */
-export function childStatus({state, node}) {
+export function childStatus({child, state, node}, stuck = stuckRuns.has(child)) {
   if (!answering.quorum && !['PASSIVATED', 'GIVEN_UP'].includes(state)) {
     return node === answering.node ? badge('stopped', 'bad') : badge('unknown', 'warn');
   }
-  return badge(state.toLowerCase().replace('_', ' '), STATUS_TONES[state] ?? 'warn');
+  const label = state.toLowerCase().replace('_', ' ');
+  return stuck ? badge(`stuck (${label})`, 'bad') : badge(label, STATUS_TONES[state] ?? 'warn');
 }
 
 /** The errors of the store that the problem list shows. */
@@ -57,7 +61,7 @@ export function note(id, text) {
 
 /** Renders the elements only if their data has changed, and keeps the keyboard focus. */
 export function update(parent, data, render) {
-  const json = JSON.stringify([data, answering.quorum]);
+  const json = JSON.stringify([data, answering.quorum, ...stuckRuns]);
   if (parent.rendered !== json) {
     parent.rendered = json;
     const label = button => button.ariaLabel ?? button.textContent;

@@ -4,7 +4,8 @@ import {act, askForToken, get, post} from './page-api.js';
 import {showHistory} from './page-charts.js';
 import {CHILD_COLUMN, EVENT_COLUMNS, JOB_COLUMNS, openChild, refreshChild} from './page-child.js';
 import {
-  answering, badge, bar, byId, bytes, childStatus, count, duration, failures, figure, fill, link, listedErrors, make, note, options, time, update, uptime,
+  answering, badge, bar, byId, bytes, childStatus, count, duration, failures, figure, fill, link, listedErrors, make, note, options, stuckRuns,
+  time, update, uptime,
 } from './page-view.js';
 
 const FAST_MILLIS = 2000;
@@ -270,7 +271,11 @@ async function showUnits() {
 }
 
 async function showParked() {
-  const {children, more} = await get('parked');
+  const {children, more, stuckRuns: stuck = []} = await get('parked');
+  stuckRuns.clear();
+  stuck.forEach(({child}) => stuckRuns.add(child));
+  byId('stuck-runs').hidden = !stuck.length;
+  fill('stuck', [CHILD_COLUMN], stuck);
   byId('parked-children').hidden = !children.length;
   byId('more-parked').hidden = !more;
   fill('parked', [CHILD_COLUMN, ['Parked', row => count(row.parked), 'number']], children);

@@ -2,6 +2,7 @@ package io.supervised.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.testing.TestPorts;
@@ -35,6 +36,7 @@ public class AdminEndpointTest {
                   List.of(),
                   () -> new FormatReport(1, Map.of()),
                   Optional::empty),
+              new WorkflowGuard(List.of()),
               child -> Map.of()),
           EndpointOpener.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);

@@ -4,6 +4,7 @@ import io.supervised.engine.admin.operator.ChildFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,6 +44,7 @@ final class TerminateEntitiesCommand extends Subcommand {
     // an entity that is created after a count of 0 was not confirmed
     boolean more = count > 0;
     String from = null;
+    Optional<String> warning = Optional.empty();
     while (more && failures.isEmpty()) {
       JsonAnswer page = new JsonAnswer(client.post(Target.of("api", "entities", type, "terminate")
           .with("confirm", type)
@@ -50,14 +52,16 @@ final class TerminateEntitiesCommand extends Subcommand {
           .with("from", from)));
       terminated += page.number("/terminated");
       failures = failuresIn(page);
+      warning = page.find("/warning");
       from = page.find("/next").orElse(null);
       more = from != null;
       if (more) {
         root().err.println(terminated + " of " + count + " entities terminated");
       }
     }
-    record Summary(boolean complete, long terminated, List<ChildFailure> failures) {}
-    print(new Summary(failures.isEmpty(), terminated, failures));
+    record Summary(
+        boolean complete, long terminated, List<ChildFailure> failures, Optional<String> warning) {}
+    print(new Summary(failures.isEmpty(), terminated, failures, warning));
     return failures.isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
   }
 

@@ -9,6 +9,7 @@ import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.admin.operator.BulkTermination;
+import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 public final class EntityRoutes {
   private final Directory directory;
   private final Supervisor supervisor;
+  private final WorkflowGuard workflows;
 
   /** By the name that precedes the id in a full child name: {@code order}, or {@code eu:order} in a named supervisor. */
   private final Map<String, ScopedType> types = new TreeMap<>();
@@ -49,6 +51,7 @@ public final class EntityRoutes {
       Set<String> supervisors) {
     this.directory = directory;
     this.supervisor = supervisor;
+    this.workflows = new WorkflowGuard(beans);
     SupervisorScope unnamed = SupervisorScope.unnamed(supervisors);
     Stream.concat(Stream.of(unnamed), supervisors.stream().map(unnamed::named))
         .forEach(scope -> beans.stream()
@@ -104,13 +107,20 @@ public final class EntityRoutes {
     }
     BeanChildren children = childrenOf(name, request);
     Optional<String> from = request.optional("from");
-    record Report(@Inline BulkTermination.Result result, boolean more, Optional<String> next) {}
+    record Report(
+        @Inline BulkTermination.Result result,
+        boolean more,
+        Optional<String> next,
+        Optional<String> warning) {}
     return Response.of(children.page(
         from.orElse(null),
         request.limit(),
         (child, entry) -> child,
         (names, next) -> new Report(
-            BulkTermination.of(names, supervisor::terminateChild), next.isPresent(), next)));
+            BulkTermination.of(names, supervisor::terminateChild),
+            next.isPresent(),
+            next,
+            workflows.terminationWarning(new EntityType(name).prefix()))));
   }
 
   /** The supervisor of a removed type may have been removed too, so its name is not checked. */

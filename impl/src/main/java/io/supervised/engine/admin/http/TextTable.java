@@ -26,8 +26,17 @@ public final class TextTable {
   private static final int MAX_WIDTH = 60;
 
   /** Fields that hold sentences instead of names, and so are never pasted into a command. */
-  private static final Set<String> PROSE =
-      Set.of("detail", "error", "failure", "lastFailure", "message", "reason", "summary", "why");
+  private static final Set<String> PROSE = Set.of(
+      "detail",
+      "error",
+      "failure",
+      "lastFailure",
+      "message",
+      "reason",
+      "summary",
+      "terminationWarning",
+      "warning",
+      "why");
 
   /** The lists that a response with {@code more} can have a page of. */
   private static final Set<String> PAGED = Set.of("children", "entities", "jobs");

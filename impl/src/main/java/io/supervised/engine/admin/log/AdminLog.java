@@ -93,6 +93,47 @@ public interface AdminLog extends BasicLogger {
           "The request does not select the children, so nothing was done. Give exactly one of the parameters child, bean and all=true")
   IllegalArgumentException noSelection();
 
+  @Message(
+      id = 4220,
+      value = "%d workflow runs are stuck, for example '%s'. Its page or 'inspect' shows the cause."
+          + " Correct that, then resume or cancel the run")
+  String runsStuck(int count, String run);
+
+  @Message(
+      id = 4221,
+      value =
+          "The workflow run '%s' needs its delivery '%s', so nothing of this child was discarded."
+              + " Resume or cancel the run, on its page or with 'act'")
+  NotExecutedException reminderOfRun(String run, String id);
+
+  @Message(
+      id = 4222,
+      value =
+          "Delivery '%s' of child '%s' is an accepted signal or command for the workflow run '%s', so nothing of this child was discarded."
+              + " Correct the cause of any failure, and retry it")
+  NotExecutedException mailOfRun(String id, String inbox, String run);
+
+  @Message(
+      id = 4223,
+      value =
+          "The field '%s' of child '%s' controls the progress of a workflow run, so the state was not replaced."
+              + " Edit only the run's values, and resume or cancel it on its page or with 'act'")
+  NotExecutedException progressOfRun(String field, String child);
+
+  @Message(
+      id = 4224,
+      value =
+          "A workflow run that is terminated before its end runs no compensation, and its finished steps remain in effect."
+              + " To undo the steps of a run, cancel it instead")
+  String runTermination();
+
+  @Message(
+      id = 4225,
+      value =
+          "A terminated workflow inbox can lose the signals and commands that its run has not received."
+              + " If the problem messages-dropped appears, send them again")
+  String inboxTermination();
+
   @Message(id = 1500, value = "The parameter '%s' is '%s', but must be %s")
   IllegalArgumentException invalidParameter(String name, String value, String expected);
 

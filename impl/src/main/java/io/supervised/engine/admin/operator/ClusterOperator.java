@@ -30,6 +30,7 @@ public record ClusterOperator(
 
   private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
   private static final Backoff RETRY = new Backoff(6, 100);
+  private static final int STUCK_RUNS_LEVEL = 7;
 
   /** The address of each member, by name. */
   public Map<String, String> addresses() {
@@ -65,6 +66,19 @@ public record ClusterOperator(
 
   public Map<String, NodeActivity> activity() {
     return survey(NodeOperator::activity);
+  }
+
+  /** The first stuck workflow runs, by name. While a member cannot be asked for them, these are only this node's. */
+  public List<String> stuckRuns(int limit) {
+    if (!local.parts().formats.allows(STUCK_RUNS_LEVEL)) {
+      return local.stuckRuns(limit);
+    }
+    return survey(node -> node.stuckRuns(limit)).values().stream()
+        .flatMap(List::stream)
+        .distinct()
+        .sorted()
+        .limit(limit)
+        .toList();
   }
 
   int resolveParked(String child, boolean discard) {

@@ -7,12 +7,14 @@ import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.delivery.DeliveryOperations;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.registrar.StateReplacement;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -37,7 +39,7 @@ record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) 
         store, reason -> AdminLog.LOG.parkedUnconfirmed(child.name(), reason));
     return inTurn(
             confirmation,
-            deliveries -> discard ? deliveries.discardParked() : deliveries.retryParked())
+            deliveries -> discard ? discardParked(deliveries) : deliveries.retryParked())
         .map(change -> {
           if (change.count() > 0) {
             confirmation.await(change.write());
@@ -54,11 +56,24 @@ record DeliveryEditor(TargetChild child, ChildHost host, Optional<Store> store) 
     }
     WriteConfirmation confirmation = new WriteConfirmation(
         store, reason -> AdminLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
-    return inTurn(confirmation, all -> discard ? all.discard(id) : all.retry(id))
+    return inTurn(confirmation, all -> discard ? discard(all, id) : all.retry(id))
         .map(write -> {
           confirmation.await(write.orElseThrow(() -> AdminLog.LOG.noDelivery(child.name(), id)));
           return true;
         });
+  }
+
+  private DeliveryOperations.Bulk discardParked(DeliveryOperations deliveries) {
+    WorkflowGuard.checkDiscard(
+        child.name(), deliveries.list().stream().filter(PendingDelivery::parked));
+    return deliveries.discardParked();
+  }
+
+  private Optional<CompletableFuture<WriteOutcome>> discard(
+      DeliveryOperations deliveries, String id) {
+    WorkflowGuard.checkDiscard(
+        child.name(), deliveries.list().stream().filter(each -> each.id().equals(id)));
+    return deliveries.discard(id);
   }
 
   /** Only starts the activation of a child that is not active. */

@@ -174,6 +174,11 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
   }
 
   @Override
+  public List<String> stuckRuns(int limit) {
+    return parts.service(StuckRuns.class).names().stream().limit(limit).toList();
+  }
+
+  @Override
   public Optional<DeliveryList> deliveries(int segment, String child, int limit) {
     return deliveriesOf(segment, child).map(editor -> DeliveryList.of(editor.list(), limit));
   }

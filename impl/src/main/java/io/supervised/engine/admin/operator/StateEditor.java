@@ -151,12 +151,21 @@ record StateEditor(TargetChild child, ChildHost host, Optional<Store> store, Cod
     Snapshot next = StateJson.parse(document.json(), current, rules(), codec);
     List<StateChanges.Change> first = new ArrayList<>();
     AtomicInteger total = new AtomicInteger();
+    DeliveryEditor deliveries = new DeliveryEditor(child, host, store);
     StateJson.compare(current, next, rules(), codec, (field, from, to) -> {
+      if (!repairsUnreadable(field, from)) {
+        WorkflowGuard.checkEdit(deliveries, field);
+      }
       if (total.incrementAndGet() <= StateChanges.MAX_LISTED) {
         first.add(new StateChanges.Change(field, from, to));
       }
     });
     return new Edit(next, new StateChanges(total.get(), first));
+  }
+
+  /** An unreadable state has a placeholder and none of the bean's fields, so its repair adds each of them. */
+  private static boolean repairsUnreadable(String field, String from) {
+    return field.startsWith("@") || (from.isEmpty() && field.matches("\\w+"));
   }
 
   /** Depends on the content, so it outlasts passivation and moves, and on the name, so a file cannot be applied to the wrong child. */

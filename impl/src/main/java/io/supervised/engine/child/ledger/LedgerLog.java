@@ -180,8 +180,8 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3518,
       value =
-          "%d reminders or messages are parked, for example in child '%s'. Retry or discard them on "
-              + "the child's page")
+          "%d reminders or messages are parked, for example in child '%s'. Correct the cause, and retry "
+              + "them on the child's page")
   String parkedProblem(long count, String child);
 
   @Message(

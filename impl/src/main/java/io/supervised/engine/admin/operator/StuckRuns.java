@@ -1,0 +1,101 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.child.delivery.DeliveryOperations;
+import io.supervised.engine.problem.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the stuck workflow runs among this node's children with parked deliveries. Of a passivated run, the node knows
+ * only their number, which includes the messages and events of its steps. Such a run counts as stuck until its record
+ * shows otherwise, so that an outage of the store hides none. Thread-safe.
+ */
+public final class StuckRuns {
+
+  private static final Duration READ_INTERVAL = Duration.ofSeconds(2);
+  private static final int READS_PER_ROUND = 100;
+
+  /** What the record of a passivated run has shown while it had this number of parked deliveries. */
+  private record Reading(int parked, boolean stuck) {}
+
+  private final LocalOperator node;
+  private final WorkflowGuard workflows;
+  private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+  private @Nullable Instant since;
+
+  private StuckRuns(LocalOperator node) {
+    this.node = node;
+    this.workflows = new WorkflowGuard(node.parts().names.beans());
+  }
+
+  /** To be called before the join. */
+  public static void install(LocalOperator node) {
+    StuckRuns runs = new StuckRuns(node);
+    node.parts().provide(StuckRuns.class, runs);
+    if (runs.workflows.hasWorkflows()) {
+      node.parts().lifecycle.reportsOne(runs::problem);
+      node.parts().lifecycle.everyBlocking(READ_INTERVAL, runs::readPassivated);
+    }
+  }
+
+  /** In ascending order. Never blocks. */
+  List<String> names() {
+    return parkedByRun().keySet().stream().filter(this::isStuck).toList();
+  }
+
+  private synchronized Optional<Problem> problem() {
+    List<String> stuck = names();
+    if (stuck.isEmpty()) {
+      since = null;
+      return Optional.empty();
+    }
+    since = Objects.requireNonNullElseGet(since, Instant::now);
+    String message = AdminLog.LOG.runsStuck(stuck.size(), stuck.get(0));
+    return Optional.of(new Problem("workflow-stuck", message, stuck.size(), since));
+  }
+
+  private Map<String, Integer> parkedByRun() {
+    Map<String, Integer> parked = node.parts().host.deliveries().parkedByChild();
+    parked.keySet().removeIf(child -> !workflows.isRun(child));
+    return parked;
+  }
+
+  private boolean isStuck(String run) {
+    return node.parts()
+        .host
+        .find(run)
+        .map(live -> WorkflowGuard.isStuck(new DeliveryOperations(live).list()))
+        .or(() -> Optional.ofNullable(readings.get(run)).map(Reading::stuck))
+        .orElse(true);
+  }
+
+  private void readPassivated() {
+    Map<String, Integer> passivated = parkedByRun();
+    passivated.keySet().removeIf(run -> node.parts().host.find(run).isPresent());
+    readings
+        .entrySet()
+        .removeIf(each -> each.getValue().parked() != passivated.getOrDefault(each.getKey(), 0));
+    passivated.entrySet().stream()
+        .filter(run -> !readings.containsKey(run.getKey()))
+        .limit(READS_PER_ROUND)
+        .forEach(run -> read(run.getKey(), run.getValue()));
+  }
+
+  private void read(String run, int parked) {
+    try {
+      node.deliveries(node.parts().lookup.segmentOf(run), run, parked)
+          .filter(list -> list.parked() == parked)
+          .ifPresent(
+              list -> readings.put(run, new Reading(parked, WorkflowGuard.isStuck(list.first()))));
+    } catch (RuntimeException unavailable) {
+      AdminLog.LOG.debugf(unavailable, "deliveries of '%s' not read", run);
+    }
+  }
+}
