@@ -108,4 +108,14 @@ public interface ChildActivation {
   default boolean awaitCommittedUnits(Duration patience) {
     throw new UnsupportedOperationException("awaitCommittedUnits");
   }
+
+  /**
+   * Blocks a call until the state from before it is replicated, with the changes of {@link io.supervised.AfterRestore}
+   * methods, which otherwise wait for the first commit.
+   *
+   * @throws io.supervised.OutcomeUnknownException if the write is not confirmed
+   */
+  default void replicateRestoredState() {
+    throw new UnsupportedOperationException("replicateRestoredState");
+  }
 }

@@ -1,29 +1,56 @@
 package io.supervised.workflow;
 
+import io.supervised.NotExecutedException;
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.child.ledger.DeliveryRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of an exception.
  *
- * @param types the names of its class and superclasses
+ * @param types the names of its class and superclasses, and then those of the wrapper in which a future has thrown it
  */
 record Failure(String message, @Nullable String step, List<String> types) {
 
   private static final int MAX_LENGTH = 1_000;
 
   static Failure of(@Nullable String step, Throwable thrown) {
-    if (thrown instanceof WorkflowFailure failure) {
+    Throwable original = unwrap(thrown);
+    if (original instanceof WorkflowFailure failure) {
       return new Failure(shorten(String.valueOf(failure.getMessage())), step, failure.types());
     }
     List<String> types = new ArrayList<>();
-    for (Class<?> type = thrown.getClass(); type != Throwable.class; type = type.getSuperclass()) {
-      types.add(type.getName());
+    for (Throwable each : List.of(original, thrown)) {
+      for (Class<?> type = each.getClass();
+          type != Throwable.class && !types.contains(type.getName());
+          type = type.getSuperclass()) {
+        types.add(type.getName());
+      }
     }
     return new Failure(
-        shorten(Objects.toString(thrown.getMessage(), thrown.getClass().getName())), step, types);
+        shorten(Objects.toString(original.getMessage(), original.getClass().getName())),
+        step,
+        types);
+  }
+
+  /** The exception with which a future has failed, if this is its wrapper. */
+  static Throwable unwrap(Throwable thrown) {
+    return FailureReason.withCauses(thrown)
+        .filter(
+            each -> !(each instanceof CompletionException || each instanceof ExecutionException))
+        .findFirst()
+        .orElse(thrown);
+  }
+
+  /** Whether the node has not executed a call, for a reason that passes. */
+  static boolean isRefusal(Throwable thrown) {
+    return unwrap(thrown) instanceof NotExecutedException refusal
+        && DeliveryRules.isTransient(refusal);
   }
 
   static String shorten(String text) {

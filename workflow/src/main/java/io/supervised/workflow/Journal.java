@@ -1,5 +1,8 @@
 package io.supervised.workflow;
 
+import io.supervised.SerializationException;
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.spi.ValueCodec;
 import io.supervised.workflow.History.State;
 import io.supervised.workflow.Protocol.SentSignal;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of a run. Its field names are a stored format, and its values are as {@link Values} stores them. */
 final class Journal {
+
+  /** A signal must leave this part of the journal's size free, so that the run can still compensate. */
+  private static final int RESERVE_DIVISOR = 64;
 
   /** Distinguishes the runs that have had one id. */
   final UUID run;
@@ -26,6 +32,9 @@ final class Journal {
   final List<SentSignal> signals = new ArrayList<>();
 
   boolean cancellationRequested;
+
+  /** Whether the last activation has stopped gracefully, and had not begun the pending call. */
+  boolean handedOff;
 
   /** The number of operations when the cancellation took effect. */
   @Nullable
@@ -60,14 +69,13 @@ final class Journal {
     return blockage == null ? WorkflowStatus.RUNNING : WorkflowStatus.STUCK;
   }
 
-  @Nullable
-  Operation last() {
-    return operations.isEmpty() ? null : operations.get(operations.size() - 1);
+  boolean needsOperator() {
+    return blockage != null && !blockage.rechecked();
   }
 
   @Nullable
   Operation pending() {
-    Operation last = last();
+    Operation last = operations.isEmpty() ? null : operations.get(operations.size() - 1);
     return last != null && last.state == State.PENDING ? last : null;
   }
 
@@ -83,10 +91,24 @@ final class Journal {
         .toString();
   }
 
-  void receive(SentSignal signal) {
-    if (!signal.isAmong(signals)) {
-      signals.add(signal);
+  /** Whether the journal stays within {@code supervised.state.max-size} with that signal. */
+  boolean hasRoomFor(SentSignal signal, ValueCodec codec) {
+    try {
+      int size = codec.encode(List.of(this, signal)).length;
+      var unused = codec.encode(new byte[size + size / RESERVE_DIVISOR]);
+      return true;
+    } catch (SerializationException refused) {
+      if (FailureReason.TOO_LARGE.hasCaused(refused)) {
+        return false;
+      }
+      throw refused;
     }
+  }
+
+  boolean hasSignalBeforeCancellation(String name) {
+    return signals.stream()
+        .takeWhile(signal -> !signal.equals(SentSignal.CANCELLATION))
+        .anyMatch(signal -> signal.value() != null && signal.name().equals(name));
   }
 
   /** Returns the value of the oldest signal of that name; null if there is none. */
@@ -95,23 +117,66 @@ final class Journal {
     for (int at = 0; at < signals.size(); at++) {
       SentSignal signal = signals.get(at);
       if (signal.value() != null && signal.name().equals(name)) {
-        signals.set(at, new SentSignal(name, signal.key(), null));
+        signals.set(at, signal.withoutValue());
         return signal.value();
       }
     }
     return null;
   }
 
-  /** Makes a requested cancellation take effect here, unless the run already compensates. Returns whether it has. */
-  boolean cancelIfRequested(long now) {
-    if (!cancellationRequested || failure != null) {
-      return false;
+  void requestCancellation() {
+    cancellationRequested = true;
+    if (!SentSignal.CANCELLATION.isAmong(signals)) {
+      signals.add(SentSignal.CANCELLATION);
     }
-    endPending(State.CANCELLED, now);
-    cancelledAt = operations.size();
-    failure = Failure.of(null, Messages.cancelled());
-    blockage = null;
-    return true;
+  }
+
+  /** Whether a cancellation was requested before the run began to compensate. */
+  boolean isCancelling() {
+    return cancelledAt != null || (cancellationRequested && failure == null);
+  }
+
+  /** Makes the cancellation take effect here, unless it already has. */
+  void recordCancellation(long now) {
+    if (cancelledAt == null) {
+      endPending(State.CANCELLED, now);
+      cancelledAt = operations.size();
+      failure = Failure.of(null, Messages.cancelled());
+    }
+  }
+
+  /** The step whose failure has caused an exception. */
+  Optional<Operation> failedStepOf(Throwable thrown) {
+    return FailureReason.withCauses(thrown)
+        .filter(WorkflowFailure.class::isInstance)
+        .flatMap(cause -> ((WorkflowFailure) cause).step().stream())
+        .flatMap(name -> operations.stream()
+            .filter(each -> each.state == State.FAILED && each.name.equals(name)))
+        .findFirst();
+  }
+
+  /** Lets a failed step run again when the run is resumed. It moves behind the operations that its failure has led to. */
+  void reopen(Operation step) {
+    int at = operations.indexOf(step);
+    operations.remove(at);
+    operations.subList(at, operations.size()).forEach(later -> later.premature = true);
+    operations.add(step);
+    step.state = State.PENDING;
+    step.premature = false;
+    if (cancelledAt != null && at < cancelledAt) {
+      cancelledAt--;
+    }
+  }
+
+  /** Marks the clean-ups that an exception may have passed on its way out of the code. */
+  void markPrematureCleanUps() {
+    for (int at = operations.size() - 1; at >= 0; at--) {
+      Operation operation = operations.get(at);
+      if (!operation.isCleanUp()) {
+        return;
+      }
+      operation.premature = operation.state != State.PENDING;
+    }
   }
 
   History history(Instant started) {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Matches the operations of one replay with the recorded ones by name, and knows which of those it has not visited. */
 final class JournalCursor {
 
+  static final int ALL = Integer.MAX_VALUE;
+
   /** A change may have the name of a step. */
   private record Key(boolean change, String name) {}
 
@@ -36,8 +38,18 @@ final class JournalCursor {
   }
 
   @Nullable
-  Operation firstUnvisited(int limit) {
+  Operation firstUnvisited() {
     int at = visited.nextClearBit(0);
+    return at < recorded.size() ? recorded.get(at) : null;
+  }
+
+  /** The first unvisited operation among the first {@code limit} that is not premature. */
+  @Nullable
+  Operation firstMissed(int limit) {
+    int at = visited.nextClearBit(0);
+    while (at < recorded.size() && recorded.get(at).premature) {
+      at = visited.nextClearBit(at + 1);
+    }
     return at < Math.min(limit, recorded.size()) ? recorded.get(at) : null;
   }
 }

@@ -66,6 +66,11 @@ final class Messages {
         + "' has received 1,000 signals. Send a stream of messages to an entity instead");
   }
 
+  static IllegalStateException noRoomForSignal(String run, String signal) {
+    return new IllegalStateException("SUPV08740: The run '" + run + "' has no room for the signal '"
+        + signal + "' within supervised.state.max-size. Send an id instead of a document");
+  }
+
   static CancellationException cancelled() {
     return new CancellationException("SUPV08709: The run was cancelled");
   }
@@ -88,6 +93,21 @@ final class Messages {
             + " and read clocks and random numbers in steps. The run continues when the code fits",
         true,
         null);
+  }
+
+  static StuckException cleanedUp(String reached, Operation cleanUp) {
+    return new StuckException(
+        "SUPV08741: The code reaches " + reached
+            + ", but an exception has already run the later clean-up " + cleanUp
+            + ". Cancel the run. To continue it nevertheless, call removed() for that clean-up before this step",
+        true,
+        null);
+  }
+
+  static StuckException signalDropped(String signal) {
+    return mistake(
+        "SUPV08742: The run has dropped a signal '" + signal
+            + "', for which it had no room within supervised.state.max-size. Send a smaller one with another key and resume the run, or cancel it");
   }
 
   static StuckException unreadable(Object owner, RuntimeException cause) {
@@ -129,9 +149,9 @@ final class Messages {
         thrown);
   }
 
-  static StuckException compensationFailed(Throwable thrown) {
+  static StuckException cleanUpFailed(Throwable thrown) {
     return new StuckException(
-        "SUPV08713: A compensation has failed with " + thrown
+        "SUPV08713: A compensation or clean-up has failed with " + thrown
             + ". Remove the cause, and resume the run",
         false,
         thrown);
@@ -213,6 +233,27 @@ final class Messages {
         "SUPV08731: The " + step + " of the run '" + run + "' has failed in the last of "
             + step.attempts + " attempts, and throws WorkflowFailure",
         failure);
+  }
+
+  static void logRefused(String run, Operation step, Exception refusal) {
+    LOG.log(
+        Level.WARNING,
+        "SUPV08743: The node has refused the " + step + " of the run '" + run + "' " + step.refusals
+            + " times, which uses up no attempt. Remove the cause, or cancel the run",
+        refusal);
+  }
+
+  static void logUnknownCleanUps(Class<?> type) {
+    warnOnce(
+        "SUPV08744: Cannot read " + type.getName()
+            + ", so a cancellation can skip a step in its finally blocks. Make its class file available as a resource, or use onFailure");
+  }
+
+  static void logSignalDropped(String run, String signal) {
+    LOG.log(
+        Level.WARNING,
+        "SUPV08745: The cancelled or ended run '" + run + "' has dropped a signal '" + signal
+            + "', for which it had no room within supervised.state.max-size. Check whether that signal needs a compensation");
   }
 
   static void logCaughtSuspension(Class<?> workflow) {

@@ -2,6 +2,7 @@ package io.supervised.workflow;
 
 import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.History.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,10 +11,23 @@ import org.jspecify.annotations.Nullable;
 /** One entry of a {@link Journal}, as {@link History.Entry} describes it. Its field names are a stored format. */
 final class Operation {
 
+  /** The backoff of a step that the node refuses. It never ends, but is logged after these attempts. */
+  static final Retry AFTER_REFUSAL = new Retry(10, Duration.ofSeconds(1), Duration.ofSeconds(30));
+
   final String name;
   final Kind kind;
   State state = State.PENDING;
   int attempts;
+
+  /** The attempts that do not count, because the node has refused a call of the body. */
+  int refusals;
+
+  /** Whether its place is {@link Place#CLEAN_UP}. If an earlier release has recorded it, null until it is replayed. */
+  @Nullable
+  Boolean cleanUp;
+
+  /** Whether it may have run only because of the exception at which the run got stuck. Corrected code reaches it later or never. */
+  boolean premature;
 
   /** Whether {@link Steps#run} has attempted it, so that it has no value for {@link Steps#call}. */
   boolean withoutResult;
@@ -42,6 +56,16 @@ final class Operation {
   void attemptFailed(Throwable thrown) {
     attempts++;
     failure = Failure.of(name, thrown);
+  }
+
+  /** Returns the delay before the next attempt. */
+  Duration refused(Throwable refusal) {
+    failure = Failure.of(name, refusal);
+    return AFTER_REFUSAL.delayAfter(++refusals);
+  }
+
+  boolean isCleanUp() {
+    return cleanUp != null && cleanUp;
   }
 
   History.Entry describe() {

@@ -50,6 +50,8 @@ record OperatorConsole(RunAccess run, boolean lacksReminder, Runnable beforeCanc
 
   void perform(String action) {
     RunCommand command = RunCommand.valueOf(action.toUpperCase(Locale.ROOT));
-    run.post(command, command == RunCommand.CANCEL ? beforeCancellation : () -> {});
+    run.post(
+        command,
+        command == RunCommand.CANCEL ? journal -> beforeCancellation.run() : journal -> {});
   }
 }

@@ -31,6 +31,14 @@ public final class Protocol {
   /** A signal, whose value is in its stored form. */
   public record SentSignal(
       String name, String key, @Nullable Object value) implements RunRequest {
+
+    /** Marks the place of the cancellation among the signals. No release takes it, because it has no value. */
+    static final SentSignal CANCELLATION = new SentSignal("", "", null);
+
+    SentSignal withoutValue() {
+      return new SentSignal(name, key, null);
+    }
+
     boolean isAmong(List<SentSignal> others) {
       return others.stream().anyMatch(other -> other.name.equals(name) && other.key.equals(key));
     }

@@ -1,11 +1,10 @@
 package io.supervised.workflow;
 
+import static io.supervised.workflow.JournalCursor.ALL;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.ChildContext;
-import io.supervised.SerializationException;
 import io.supervised.cdi.repetition.ObjectSnapshot;
-import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.History.State;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One invocation of a workflow's code against its journal. It ends after it has attempted the step that is due, at an
  * operation that has to wait, at a fault, or with the run. No step runs, and no run ends, while a recorded operation is
- * unvisited.
+ * unvisited, apart from a {@linkplain Operation#premature premature} one.
  */
 final class Replay implements Steps {
 
-  private static final int ALL = Integer.MAX_VALUE;
   private static final Duration LONGEST = ChronoUnit.CENTURIES.getDuration();
 
   /** The method {@code run} of an instance. */
@@ -41,19 +38,11 @@ final class Replay implements Steps {
   /** The captured objects that a step has changed. */
   record Changes(Operation step, List<Object> objects) {}
 
-  /** An error, so that {@code catch (Exception e)} lets it pass. */
-  private static final class Suspension extends Error {
-    private static final long serialVersionUID = 1L;
-
-    Suspension() {
-      super(Messages.SUSPENSION, null, false, false);
-    }
-  }
-
   private final String id;
   private final Journal journal;
   private final JournalCursor cursor;
-  private final Values values;
+  private final Cancellation cancellation;
+  private final ReplayedValues values;
   private final StepCaptures captures;
   private final ChildContext self;
 
@@ -62,19 +51,11 @@ final class Replay implements Steps {
 
   private final Set<String> names = new HashSet<>();
   private final Map<String, Boolean> guards = new HashMap<>();
-  private final Map<Object, Object> loaded = new LinkedHashMap<>();
-
-  /** The parts of each loaded value whose expected type is not known. */
-  private final Map<Object, List<Object>> unchecked = new LinkedHashMap<>();
-
   private final Deque<Runnable> compensations = new ArrayDeque<>();
   private volatile @Nullable Thread thread = Thread.currentThread();
   private @Nullable Operation running;
   private boolean suspended;
   private boolean compensating;
-
-  /** The position of a cancellation that this replay has yet to reach. */
-  private int cancellation;
 
   // The findings, for the driver.
   volatile @Nullable StuckException fault;
@@ -101,16 +82,17 @@ final class Replay implements Steps {
       StepCaptures captures,
       ChildContext self,
       @Nullable Operation due,
+      @Nullable Operation inDoubt,
       @Nullable Changes changes) {
     this.id = id;
     this.journal = journal;
     this.cursor = new JournalCursor(journal);
-    this.values = captures.values();
+    this.values = new ReplayedValues(captures.values(), this::stop);
     this.captures = captures;
     this.self = self;
     this.due = due;
     this.changes = changes;
-    this.cancellation = journal.cancelledAt == null ? ALL : journal.cancelledAt;
+    this.cancellation = new Cancellation(journal, cursor, captures.workflowClass(), inDoubt);
   }
 
   // ---- the run as a whole
@@ -119,9 +101,14 @@ final class Replay implements Steps {
     try {
       ExpectedType input = WorkflowRules.inputOf(captures.workflowClass());
       Throwable thrown =
-          invoke(() -> result = code.run(this, load("the input", journal.input, input)));
-      if (journal.cancelledAt != null) {
-        reachCancellation();
+          invoke(() -> result = code.run(this, values.load("the input", journal.input, input)));
+      Throwable failedCleanUp = cancellation.failedCleanUp(thrown).orElse(null);
+      if (failedCleanUp != null) {
+        cancellation.recordIfRaised(now());
+        throw stopAtCleanUp(failedCleanUp, Set.of());
+      } else if (cancellation.decidesOutcome(thrown)) {
+        requireVisited("the cancellation", cancellation.position());
+        journal.recordCancellation(now());
         compensate(WorkflowStatus.CANCELLED);
       } else if (thrown instanceof WorkflowFailure failure) {
         if (journal.failure == null) {
@@ -130,10 +117,14 @@ final class Replay implements Steps {
         }
         compensate(WorkflowStatus.FAILED);
       } else if (thrown != null) {
-        checkCast(thrown);
-        throw stop(Messages.unexpected(thrown, cursor.firstUnvisited(ALL) != null));
+        values.checkCast(thrown);
+        boolean mismatch = cursor.firstMissed(ALL) != null;
+        if (!mismatch) {
+          journal.markPrematureCleanUps();
+        }
+        throw stop(Messages.unexpected(thrown, mismatch));
       } else {
-        result = store("the run", result, false);
+        result = values.store("the run", result, false);
         end(WorkflowStatus.COMPLETED);
       }
     } catch (Suspension unfinished) {
@@ -153,7 +144,7 @@ final class Replay implements Steps {
       thrown = any;
     }
     if (suspended || fault != null) {
-      suspensionCaught = fault == null && !(thrown instanceof Suspension);
+      suspensionCaught |= fault == null && !(thrown instanceof Suspension);
       throw suspend();
     }
     return thrown;
@@ -162,20 +153,25 @@ final class Replay implements Steps {
   private void compensate(WorkflowStatus outcome) {
     compensating = true;
     result = null;
+    Set<String> ofRun = Set.copyOf(names);
     for (Runnable compensation : compensations) {
       Throwable thrown = invoke(compensation);
       if (thrown != null) {
-        Operation last = journal.last();
-        if (last != null
-            && last.state == State.FAILED
-            && thrown instanceof WorkflowFailure failure
-            && failure.step().equals(Optional.of(last.name))) {
-          last.state = State.PENDING; // runs again when the run is resumed
-        }
-        throw stop(Messages.compensationFailed(thrown));
+        throw stopAtCleanUp(thrown, ofRun);
       }
     }
     end(outcome);
+  }
+
+  /** The step that has caused the exception runs again when the run is resumed, unless its failure is settled. */
+  private Suspension stopAtCleanUp(Throwable thrown, Set<String> settled) {
+    if (cursor.firstMissed(ALL) == null) {
+      journal
+          .failedStepOf(thrown)
+          .filter(step -> !settled.contains(step.name))
+          .ifPresentOrElse(journal::reopen, journal::markPrematureCleanUps);
+    }
+    return stop(Messages.cleanUpFailed(thrown));
   }
 
   private void end(WorkflowStatus outcome) {
@@ -193,7 +189,7 @@ final class Replay implements Steps {
 
   @Override
   public <T extends @Nullable Object> T call(String name, Retry retry, Step<T> body) {
-    Operation step = reach(Kind.CALL, name, Duration.ZERO);
+    Operation step = reach(Kind.CALL, name, Duration.ZERO, null);
     if (step.state == State.DONE && step.withoutResult) {
       throw stop(Messages.noResult(step));
     }
@@ -204,7 +200,7 @@ final class Replay implements Steps {
   @Override
   public void run(String name, Retry retry, VoidStep body) {
     requireNonNull(body, "body");
-    Operation step = reach(Kind.CALL, name, Duration.ZERO);
+    Operation step = reach(Kind.CALL, name, Duration.ZERO, null);
     String discarded = step.state == State.PENDING ? StepSite.of(body).discarded() : null;
     if (discarded != null) {
       throw stop(Messages.discardedFuture(step, discarded));
@@ -220,7 +216,7 @@ final class Replay implements Steps {
   public <T extends @Nullable Object> T unit(String name, Callable<T> body) {
     requireNonNull(body, "body");
     return this.<T>outcomeOf(
-        reach(Kind.UNIT, name, Duration.ZERO), Retry.NEVER, body, key -> body.call());
+        reach(Kind.UNIT, name, Duration.ZERO, null), Retry.NEVER, body, key -> body.call());
   }
 
   @SuppressWarnings({"unchecked", "NullAway"}) // the body has returned the value
@@ -236,7 +232,7 @@ final class Replay implements Steps {
     if (step.state == State.FAILED) {
       throw new WorkflowFailure(requireNonNull(step.failure));
     }
-    return (T) load(
+    return (T) values.load(
         step,
         step.value,
         step.value instanceof byte[] ? StepSite.of(lambda).result() : ExpectedType.ANY);
@@ -257,13 +253,13 @@ final class Replay implements Steps {
     try {
       Object value = body.run(journal.keyOf(step));
       continueOrSuspend();
-      step.value = store(step, value, true);
+      step.value = values.store(step, value, true);
       step.attempts++;
       step.failure = null;
       step.end(State.DONE, now());
     } catch (Exception failed) {
       continueOrSuspend();
-      checkCastInStep(failed);
+      values.checkCastInStep(failed);
       attemptFailed(step, retry, failed);
     } finally {
       running = null;
@@ -275,9 +271,14 @@ final class Replay implements Steps {
       rollback = Messages.interrupted(step); // the node may have interrupted the step
     } else if (step.kind == Kind.UNIT) {
       rollback = failed;
+    } else if (Failure.isRefusal(failed)) {
+      step.time = after(step.refused(failed));
+      if (step.refusals == Operation.AFTER_REFUSAL.attempts()) {
+        Messages.logRefused(self.name(), step, failed);
+      }
     } else {
       step.attemptFailed(failed);
-      if (failed instanceof WorkflowFailure) {
+      if (Failure.unwrap(failed) instanceof WorkflowFailure) {
         step.end(State.FAILED, now());
       } else if (step.attempts >= retry.attempts()) {
         Messages.logLastAttempt(self.name(), step, failed);
@@ -290,7 +291,7 @@ final class Replay implements Steps {
 
   /** An object that this replay has captured too is shared, and has not lost its change. */
   private void checkChanges(Operation step, Step<?> body) {
-    if (changes != null && changes.step() == step && journal.cancelledAt == null) {
+    if (changes != null && changes.step() == step && !journal.isCancelling()) {
       for (Object changed : changes.objects()) {
         if (!captures.of(body).contains(changed)) {
           throw stop(Messages.changedCapture(step, changed.getClass()));
@@ -312,7 +313,7 @@ final class Replay implements Steps {
 
   @Override
   public void sleep(String name, Duration time) {
-    Operation sleep = reach(Kind.SLEEP, name, time);
+    Operation sleep = reach(Kind.SLEEP, name, time, null);
     if (sleep.state == State.PENDING) {
       endIfDue(sleep, State.DONE);
     }
@@ -321,7 +322,7 @@ final class Replay implements Steps {
   @Override
   @SuppressWarnings("unchecked") // the signal has accepted it
   public <T> Optional<T> await(String name, Signal<T> signal, Duration timeout) {
-    Operation wait = reach(Kind.AWAIT, name, timeout);
+    Operation wait = reach(Kind.AWAIT, name, timeout, signal.name());
     if (wait.state == State.PENDING) {
       wait.value = journal.take(signal.name());
       if (wait.value == null) {
@@ -330,7 +331,7 @@ final class Replay implements Steps {
         wait.end(State.DONE, now());
       }
     }
-    Object value = load(wait, wait.value, ExpectedType.ANY);
+    Object value = values.load(wait, wait.value, ExpectedType.ANY);
     if (value != null && !signal.accepts(value)) {
       throw stop(Messages.unreadable(wait, Messages.invalidSignal(signal)));
     }
@@ -362,10 +363,10 @@ final class Replay implements Steps {
   private boolean decideChange(String name) {
     if (cursor.visit(Kind.CHANGE, name, ALL) != null) {
       return true;
-    } else if (cursor.firstUnvisited(ALL) != null) {
+    } else if (cursor.firstUnvisited() != null) {
       return false;
     }
-    append(Kind.CHANGE, name, Duration.ZERO).end(State.DONE, now());
+    append(Kind.CHANGE, name, Duration.ZERO, cancellation.isCallerCleanUp()).end(State.DONE, now());
     return true;
   }
 
@@ -387,22 +388,31 @@ final class Replay implements Steps {
   // ---- matching
 
   /** Returns the recorded operation, or a new one that is due after the delay. */
-  private Operation reach(Kind kind, String name, Duration delay) {
+  private Operation reach(Kind kind, String name, Duration delay, @Nullable String signal) {
     enter(name);
     if (names.contains(name)) {
       throw misuse(Messages.repeatedName(name));
     }
-    Operation found = cursor.visit(kind, name, cancellation);
-    if (cancellation != ALL && (found == null || found.state == State.CANCELLED)) {
-      reachCancellation();
-      throw new Suspension(); // leaves run, but lets its finally blocks have steps
+    Operation found = cursor.visit(kind, name, compensating ? ALL : cancellation.horizon());
+    boolean cleanUp =
+        found == null || found.cleanUp == null ? cancellation.isCallerCleanUp() : found.cleanUp;
+    if (found != null) {
+      found.cleanUp = cleanUp;
+      names.add(name);
     }
-    names.add(name);
-    if (found == null || found.state == State.PENDING) {
+    if (!compensating && cancellation.replaces(found, cleanUp, signal)) {
+      throw cancellation.raise();
+    } else if (found == null || found.state == State.PENDING) {
       requireVisited(Operation.label(kind, name), ALL);
+      Operation premature = cursor.firstUnvisited();
+      if (premature != null && !cleanUp && !compensating) {
+        throw stop(Messages.cleanedUp(Operation.label(kind, name), premature));
+      }
     }
     if (found == null) {
-      return append(kind, name, delay);
+      Operation added = append(kind, name, delay, cleanUp);
+      names.add(name);
+      return added;
     } else if (found.kind != kind || found.state == State.REMOVED) {
       throw stop(Messages.mismatch(Operation.label(kind, name), found));
     } else if (found.state == State.CANCELLED) {
@@ -411,31 +421,28 @@ final class Replay implements Steps {
     return found;
   }
 
-  private Operation append(Kind kind, String name, Duration delay) {
-    if (journal.operations.size() >= (journal.failure == null ? 1 : 2) * MAX_OPERATIONS) {
+  private Operation append(Kind kind, String name, Duration delay, boolean cleanUp) {
+    cancellation.recordIfRaised(now());
+    boolean undoing = journal.failure != null || journal.cancellationRequested;
+    if (journal.operations.size() >= (undoing ? 2 : 1) * MAX_OPERATIONS) {
       throw misuse(Messages.tooManyOperations(name));
     }
     Operation added = new Operation(name, kind, after(delay));
+    added.cleanUp = cleanUp;
     journal.endPending(State.REMOVED, now());
     journal.operations.add(added);
     return added;
   }
 
-  private void reachCancellation() {
-    if (cancellation != ALL) {
-      requireVisited("the cancellation", cancellation);
-      cancellation = ALL;
-    }
-  }
-
   private void requireVisited(String reached, int limit) {
-    Operation skipped = cursor.firstUnvisited(limit);
+    Operation skipped = cursor.firstMissed(limit);
     if (skipped != null) {
       throw stop(Messages.mismatch(reached, skipped));
     }
   }
 
   private void enter(String name) {
+    suspensionCaught |= suspended && fault == null && Place.ofCaller() == Place.FORWARD;
     continueOrSuspend();
     if (running != null) {
       throw stop(Messages.misplaced(name, "within " + running));
@@ -473,74 +480,12 @@ final class Replay implements Steps {
 
   /** A run that was cancelled while it was stuck at this mistake compensates from here. */
   private Suspension misuse(StuckException reason) {
-    if (cancellation != ALL && cursor.firstUnvisited(cancellation) == null) {
-      cancellation = ALL;
-      return new Suspension();
-    }
-    return stop(reason);
+    return !compensating && running == null && cancellation.replacesMisuse()
+        ? cancellation.raise()
+        : stop(reason);
   }
 
-  // ---- values and time
-
-  private @Nullable Object store(Object owner, @Nullable Object value, boolean replayed) {
-    try {
-      return replayed ? values.store(value) : values.encode(value);
-    } catch (SerializationException refused) {
-      throw stop(Messages.unstorable(owner, refused));
-    }
-  }
-
-  private @Nullable Object load(Object owner, @Nullable Object stored, ExpectedType type) {
-    try {
-      Object value = values.load(stored);
-      if (value != null && stored instanceof byte[]) {
-        unchecked.put(owner, type.check(value));
-        loaded.put(owner, value);
-      }
-      return value;
-    } catch (ClassCastException other) {
-      throw stop(Messages.otherType(owner, other, true));
-    } catch (RuntimeException unfit) {
-      throw stop(Messages.unreadable(owner, unfit));
-    }
-  }
-
-  /** Where the code declares no type, only a failed cast shows that a recorded value has another type argument. */
-  private void checkCast(Throwable thrown) {
-    if (thrown instanceof ClassCastException cast) {
-      loaded.forEach((owner, value) -> {
-        if (mayContainSource(value, cast)) {
-          throw stop(Messages.otherType(owner, cast, true));
-        }
-      });
-    }
-  }
-
-  /** A cast is the step's own failure, unless a recorded value of an unknown type can explain it. */
-  private void checkCastInStep(Exception failed) {
-    if (failed instanceof ClassCastException cast) {
-      unchecked.forEach((owner, parts) -> {
-        if (parts.stream().anyMatch(part -> mayExplain(part, cast))) {
-          // It is not checked again, which would repeat what the body did before the cast.
-          throw stop(Messages.otherType(owner, cast, false));
-        }
-      });
-    }
-  }
-
-  /** A class without type parameters declares the types of its parts, which the codec has checked. */
-  private static boolean mayExplain(Object value, ClassCastException cast) {
-    return (value.getClass().getTypeParameters().length > 0 || value instanceof Object[])
-        ? mayContainSource(value, cast)
-        : MessageParser.sourceOf(cast).equals(Optional.of(value.getClass().getName()));
-  }
-
-  private static boolean mayContainSource(Object value, ClassCastException cast) {
-    return MessageParser.sourceOf(cast)
-        .map(source -> Values.allPartsOf(value).stream()
-            .anyMatch(part -> part.getClass().getName().equals(source)))
-        .orElse(true);
-  }
+  // ---- time
 
   private long now() {
     return self.now().toEpochMilli();

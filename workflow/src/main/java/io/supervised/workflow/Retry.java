@@ -3,7 +3,8 @@ package io.supervised.workflow;
 import java.time.Duration;
 
 /**
- * How a step is repeated after an exception. An attempt that is cut short by the end of its node does not count.
+ * How a step is repeated after an exception. An attempt that is cut short by the end of its node does not count,
+ * and neither does one that ends because the node has refused a call under overload or in an outage.
  *
  * @param attempts including the first; at least 1
  * @param backoff the delay after the first failure, which doubles with each further one; not negative
@@ -14,7 +15,7 @@ public record Retry(int attempts, Duration backoff, Duration maxBackoff) {
   /** Ten attempts within about nine minutes: the backoff is one second, and at most five minutes. */
   public static final Retry DEFAULT = new Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5));
 
-  /** The first exception fails the step. It still runs again after a failover. */
+  /** The first exception fails the step. It still runs again after a failover or a refusal. */
   public static final Retry NEVER = new Retry(1, Duration.ZERO, Duration.ZERO);
 
   /**

@@ -7,6 +7,7 @@ import io.supervised.workflow.Protocol.RunRequest;
 import io.supervised.workflow.Protocol.SentSignal;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reads a run and posts requests to it, without waiting for its running step. Thread-safe. */
 record RunAccess(Entities<?> runs, Entities<WorkflowInbox> inboxes, String id) {
@@ -35,7 +36,7 @@ record RunAccess(Entities<?> runs, Entities<WorkflowInbox> inboxes, String id) {
   }
 
   /** The announcement runs first, unless the request is refused or has already taken effect. */
-  void post(RunRequest request, Runnable announcement) {
+  void post(RunRequest request, Consumer<Journal> announcement) {
     Journal journal = require().journal();
     if (request instanceof SentSignal signal
         ? signal.isAmong(journal.signals)
@@ -46,7 +47,7 @@ record RunAccess(Entities<?> runs, Entities<WorkflowInbox> inboxes, String id) {
     } else if (request instanceof SentSignal && journal.signals.size() >= Steps.MAX_OPERATIONS) {
       throw Messages.tooManySignals(name());
     }
-    announcement.run();
+    announcement.accept(journal);
     inboxes.get(journal.run).post(name(), request);
   }
 }

@@ -45,7 +45,10 @@ final class RunDriver {
   private static final long MIN_RECHECK_MILLIS = 1_000;
   private static final long MAX_RECHECK_MILLIS = 300_000;
 
-  /** After this time, a stuck run is reported again if an operator has discarded its parked reminder. */
+  /** An older node would retain {@link Journal#handedOff} while it begins the call. */
+  private static final int HAND_OFF_LEVEL = 7;
+
+  /** After this time, a stuck run is reported again if a node of an earlier release has discarded its parked reminder. */
   private static final Duration REPORT_PERIOD = Duration.ofDays(1);
 
   /** The exceptions of the node that are an outcome of a unit. Its others are mistakes, and compensate nothing. */
@@ -70,8 +73,11 @@ final class RunDriver {
 
   private volatile boolean cancellationExpected;
 
-  /** The pending operation, if this activation has scheduled it and not begun it. */
-  private @Nullable Operation unattempted;
+  /** The name of the pending operation, if it is certain that the journal has all of its attempts. */
+  private @Nullable String unattempted;
+
+  /** Whether the replicas may still have {@link Journal#handedOff}, which a crash would leave to the next activation. */
+  private boolean handOffReplicated;
 
   RunDriver(Object instance, Replay.Code code, ChildContext self, Supervisor supervisor) {
     this.instance = instance;
@@ -86,34 +92,55 @@ final class RunDriver {
     Journal journal = new Journal(input, activation.callContext());
     inboxUnread = false;
     conclude(journal, replay(self.id(), journal, null, null));
-    unattempted = journal.pending();
+    clearDoubt(journal);
     return journal;
+  }
+
+  /** Begins an activation with its restored journal. */
+  void takeOver(Journal journal) {
+    if (journal.handedOff || due(journal) == null) {
+      clearDoubt(journal);
+    }
+    handOffReplicated = journal.handedOff;
+    journal.handedOff = false;
+  }
+
+  /** Ends an activation that moves or is passivated. */
+  void handOff(Journal journal) {
+    Operation pending = journal.pending();
+    journal.handedOff = pending != null
+        && pending.kind == Kind.CALL
+        && inDoubt(journal) == null
+        && activation.formatLevel() >= HAND_OFF_LEVEL;
   }
 
   /** Throws if the turn is to be rolled back. */
   void advance(Journal journal, boolean inUnit) throws Exception {
-    if (journal.blockage != null && !journal.blockage.rechecked()) {
-      report(journal.blockage);
+    if (journal.needsOperator()) {
+      report(requireNonNull(journal.blockage));
       return;
     } else if (!activation.awaitCommittedUnits(UNIT_PATIENCE)) {
       self.remind(NEXT, UNIT_PATIENCE, new ContinueRun());
       return;
     }
     Operation due = due(journal);
+    if (handOffReplicated && due != null && !inUnit) {
+      activation.replicateRestoredState();
+      handOffReplicated = false;
+    }
     readInbox(journal, due != null && due.kind == Kind.AWAIT);
-    boolean cancelled = cancelUnlessInDoubt(journal);
+    if (journal.needsOperator()) {
+      return; // it has dropped a signal
+    }
     Operation before = journal.pending();
     Replay replay = replay(
-        self.id(),
-        journal,
-        cancelled || due == null || (due.kind == Kind.UNIT) != inUnit ? null : due,
-        null);
+        self.id(), journal, due == null || (due.kind == Kind.UNIT) != inUnit ? null : due, null);
     boolean attempted = replay.attempted;
     if (attempted) {
       replay = afterAttempt(journal, requireNonNull(due), replay);
     }
     if (attempted || journal.pending() != before) {
-      unattempted = journal.pending();
+      clearDoubt(journal);
     }
     if (attempted && inUnit) {
       replay.ending = null; // whoever sees the end must also see the unit at its entities
@@ -133,7 +160,7 @@ final class RunDriver {
       return attempt;
     }
     readInbox(journal, false);
-    journal.cancelIfRequested(now());
+    clearDoubt(journal);
     return replay(self.id(), journal, null, attempt.changes);
   }
 
@@ -158,21 +185,45 @@ final class RunDriver {
   void receive(Journal journal, RunRequest request) {
     Operation pending = journal.pending();
     if (request instanceof SentSignal signal) {
-      journal.receive(signal);
+      accept(journal, signal);
       if (pending != null && pending.kind == Kind.AWAIT) {
         remind(now(), false);
       }
     } else if (request == RunCommand.CANCEL && journal.ending == null) {
-      journal.cancellationRequested = true;
-      if (cancelUnlessInDoubt(journal)) {
-        schedule(journal);
+      journal.requestCancellation();
+      boolean failedCleanUp = journal.needsOperator() && pending != null && pending.isCleanUp();
+      if (journal.failure == null && !failedCleanUp) {
+        wake(journal);
       }
     } else if (request == RunCommand.RESUME && journal.ending == null) {
-      if (pending != null && journal.blockage != null && !journal.blockage.rechecked()) {
+      if (pending != null && journal.needsOperator()) {
         pending.attempts = 0;
       }
-      unblock(journal);
-      remind(now(), false);
+      wake(journal);
+    }
+  }
+
+  private void wake(Journal journal) {
+    if (journal.needsOperator()) {
+      clearDoubt(journal); // or a cancellation would repeat the step at which the run is stuck
+    }
+    unblock(journal);
+    remind(now(), false);
+  }
+
+  /** A signal that does not fit must not fail its turn, because all later mail would wait behind it. */
+  private void accept(Journal journal, SentSignal signal) {
+    if (signal.isAmong(journal.signals)) {
+      return;
+    }
+    boolean fits = signal.value() == null || journal.hasRoomFor(signal, values.codec());
+    journal.signals.add(fits ? signal : signal.withoutValue());
+    if (fits) {
+      return;
+    } else if (journal.ending == null && !journal.cancellationRequested) {
+      block(journal, Messages.signalDropped(signal.name()));
+    } else {
+      Messages.logSignalDropped(self.name(), signal.name());
     }
   }
 
@@ -204,7 +255,13 @@ final class RunDriver {
     Map<Field, Optional<Object>> before =
         fields.stream().collect(Collectors.toMap(field -> field, form));
     Replay replay = new Replay(
-        id, journal, new StepCaptures(values, activation.beanClass()), self, due, changes);
+        id,
+        journal,
+        new StepCaptures(values, activation.beanClass()),
+        self,
+        due,
+        inDoubt(journal),
+        changes);
     activation.runInContext(
         journal.context, () -> activation.runGuarded(replay::checkAccess, () -> replay.play(code)));
     if (replay.fault == null && journal.cancelledAt == null) {
@@ -225,8 +282,8 @@ final class RunDriver {
         || ((inboxUnread || cancellationExpected) && !journal.cancellationRequested)) {
       inboxes().read(journal.run, WorkflowInbox.Contents.class).ifPresent(inbox -> {
         journal.cancellationRequested |= inbox.cancelled();
-        if (beforeTimeout && !(inbox.cancelled() && journal.failure == null)) {
-          inbox.signals().forEach(journal::receive);
+        if (beforeTimeout || inbox.cancelled()) {
+          inbox.signals().forEach(signal -> accept(journal, signal));
         }
       });
       inboxUnread = journal.cancellationRequested; // this turn may yet be rolled back
@@ -237,12 +294,15 @@ final class RunDriver {
     return supervisor.entities(WorkflowInbox.class);
   }
 
-  /** A call that a failover may have cut short is repeated first, or its effect would lack its compensation. */
-  private boolean cancelUnlessInDoubt(Journal journal) {
+  /** The pending call, if a crash may have cut an attempt short. */
+  private @Nullable Operation inDoubt(Journal journal) {
     Operation due = due(journal);
-    boolean inDoubt =
-        due != null && due.kind == Kind.CALL && due != unattempted && journal.blockage == null;
-    return !inDoubt && journal.cancelIfRequested(now());
+    return due != null && due.kind == Kind.CALL && !due.name.equals(unattempted) ? due : null;
+  }
+
+  private void clearDoubt(Journal journal) {
+    Operation pending = journal.pending();
+    unattempted = pending == null ? null : pending.name;
   }
 
   private @Nullable Operation due(Journal journal) {

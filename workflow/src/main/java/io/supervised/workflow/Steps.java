@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operation that has to wait leaves {@code run} by throwing an {@link Error}. Do not catch it. A misuse, such as
  * a repeated name, a nested step or another thread, leaves the run {@link WorkflowStatus#STUCK}.
+ *
+ * <p>A cancellation throws that error in place of the next operation that is no clean-up. The operations in a
+ * {@code finally} block or in the {@code close()} of a resource still run, once.
  */
 public interface Steps {
 
@@ -29,7 +32,8 @@ public interface Steps {
    *
    * @param <T> the result
    * @param name of the step
-   * @param retry applies to every exception of the body but {@link WorkflowFailure}
+   * @param retry applies to every exception of the body but {@link WorkflowFailure}, also if a future wraps it. A
+   *     call that the node refuses because of overload or an outage uses up no attempt.
    * @param body passes data on only by its result
    * @return a copy of the result, which may be null
    * @throws WorkflowFailure if the body has thrown one, or its last attempt has failed
@@ -114,7 +118,7 @@ public interface Steps {
 
   /**
    * Takes the oldest signal of a kind, and waits for one without a thread. A signal that was accepted before the timeout
-   * is never missed.
+   * or the cancellation is never missed.
    *
    * @param <T> the value of the signal
    * @param name of the operation

@@ -2,6 +2,8 @@ package io.supervised.workflow;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.AfterRestore;
+import io.supervised.BeforeLastSnapshot;
 import io.supervised.ChildContext;
 import io.supervised.Concurrent;
 import io.supervised.Creates;
@@ -71,6 +73,20 @@ public abstract class WorkflowEntity<I extends @Nullable Object, R extends @Null
   void connectRun() {
     driver =
         new RunDriver(this, (steps, input) -> run(steps, (I) input), runContext, runSupervisor);
+  }
+
+  @AfterRestore
+  void takeRunOver() {
+    if (journal != null) {
+      driver.takeOver(journal);
+    }
+  }
+
+  @BeforeLastSnapshot
+  void handRunOff() {
+    if (journal != null) {
+      driver.handOff(journal);
+    }
   }
 
   /**

@@ -43,7 +43,7 @@ public final class WorkflowFailure extends RuntimeException {
    * Tests the exception with which the step has failed. A cancelled run has a {@link CancellationException}.
    *
    * @param type compared by name
-   * @return whether the exception was an instance of that class
+   * @return whether the exception, or the failure of a future that it wraps, was an instance of that class
    */
   public boolean causedBy(Class<? extends Exception> type) {
     return types().contains(type.getName());

@@ -49,8 +49,10 @@ public class WorkflowInbox {
         throw Messages.tooManySignals(child);
       }
       signals.add(signal);
+    } else if (request == RunCommand.CANCEL && !cancelled) {
+      cancelled = true;
+      signals.add(SentSignal.CANCELLATION);
     }
-    cancelled |= request == RunCommand.CANCEL;
     self.sendReliably(
         supervisor.child(RunRecipient.class, child),
         new RunMail(UUID.fromString(self.id()), request));

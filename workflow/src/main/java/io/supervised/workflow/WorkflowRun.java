@@ -71,7 +71,8 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
    * @param key 1 to 200 characters. A further signal of this kind with this key is ignored, whatever its value.
    * @param value copied now; not null
    * @throws RunNotActiveException if the run does not exist, or has ended without this signal
-   * @throws IllegalStateException if the run has received {@value Steps#MAX_OPERATIONS} signals
+   * @throws IllegalStateException if the run has received {@value Steps#MAX_OPERATIONS} signals, or has no room for
+   *     the value within {@code supervised.state.max-size}
    * @throws IllegalArgumentException if the key or the value is invalid
    */
   public <T> void signal(Signal<T> signal, String key, T value) {
@@ -84,7 +85,7 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
 
   /**
    * Asks the run to stop after its running step, and to compensate. Returns once the request is replicated. It has no
-   * effect on a run that already compensates, or that ends during this call.
+   * effect on a run that already compensates, that an earlier signal ends, or that ends during this call.
    *
    * @throws RunNotActiveException if the run does not exist, or has ended in another way
    */
@@ -103,11 +104,21 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
 
   private void post(RunRequest request) {
     roleCheck.run();
-    access.post(request, () -> {
+    access.post(request, journal -> {
+      if (request instanceof SentSignal signal && !journal.hasRoomFor(signal, values.codec())) {
+        throw Messages.noRoomForSignal(access.name(), signal.name());
+      }
       try {
         runs.get(id).announceRunRequest(request == RunCommand.CANCEL);
       } catch (CallCycleException fromOwnStep) {
-        // A step of the run itself needs no check of its roles.
+        // A step of the run itself needs no check of its roles, but the next step must see the
+        // cancellation.
+        if (request == RunCommand.CANCEL) {
+          runs.child(id)
+              .runAsync(run -> run.announceRunRequest(true))
+              .toCompletableFuture()
+              .join();
+        }
       }
     });
   }

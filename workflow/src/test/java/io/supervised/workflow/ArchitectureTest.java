@@ -12,7 +12,9 @@ import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.cdi.repetition.ObjectSnapshot;
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.failure.MessageParser;
+import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.LambdaCall;
+import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.engine.testing.MessageTextRule;
 
@@ -32,6 +34,8 @@ class ArchitectureTest {
               "jakarta..",
               "org.jspecify..")
           .or(belongToAnyOf(
+              CleanUpCode.class,
+              DeliveryRules.class,
               FailureReason.class,
               MessageParser.class,
               LambdaCall.class,

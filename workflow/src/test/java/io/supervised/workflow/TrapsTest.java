@@ -180,17 +180,54 @@ class TrapsTest extends ScriptedRuns {
     return logged;
   }
 
+  /** Each class is reported only once, so each test of that warning has its own. */
+  @SupervisedEntity
+  public static class Catching extends Scripted {}
+
   @Test
   void a_caught_suspension_is_logged_and_does_not_end_the_run() {
-    List<String> logged = warningsOf(() -> play(steps -> {
+    id = "caught";
+    deploy(steps -> {
       try {
         effect(steps, "a", "b");
       } catch (Throwable suspension) {
         throw new WorkflowFailure("mistaken");
       }
-    }));
+    });
+    run = workflows.of(Catching.class, id);
+    List<String> logged = warningsOf(() -> {
+      run.start("");
+      cluster.awaitDeliveries();
+    });
     assertEnded(COMPLETED, "a", "b");
     assertThat(logged).singleElement().asString().startsWith("SUPV08732");
+  }
+
+  @SupervisedEntity
+  public static class Swallowing extends Scripted {}
+
+  @Test
+  void a_step_after_a_caught_suspension_is_logged_but_one_in_finally_is_not() {
+    Scripted.SCRIPTS.put("finally", steps -> {
+      try {
+        return steps.call("a", key -> 1);
+      } finally {
+        effect(steps, "b");
+      }
+    });
+    Scripted.SCRIPTS.put("catch", steps -> {
+      try {
+        return steps.call("a", key -> 1);
+      } catch (Throwable suspension) {
+        return steps.call("b", key -> 2);
+      }
+    });
+    assertThat(warningsOf(() -> workflows.of(Swallowing.class, "finally").start("")))
+        .isEmpty();
+    assertThat(warningsOf(() -> workflows.of(Swallowing.class, "catch").start("")))
+        .singleElement()
+        .asString()
+        .startsWith("SUPV08732");
   }
 
   private CompletableFuture<Boolean> send(String key) {

@@ -35,7 +35,11 @@ public class Checkout extends Workflow<Integer, String> {
     DECLINED,
     UNCONFIRMED,
     UNSHIPPED,
-    CANCELLED;
+    CANCELLED,
+    /** Is cancelled at a random point after its start. */
+    WITHDRAWN,
+    /** Is cancelled just after its shipment was reported. */
+    CONTESTED;
 
     static Fate of(int order) {
       return switch (order % 9) {
@@ -43,6 +47,8 @@ public class Checkout extends Workflow<Integer, String> {
         case 3 -> UNCONFIRMED;
         case 5 -> UNSHIPPED;
         case 7 -> CANCELLED;
+        case 2, 6 -> WITHDRAWN;
+        case 4 -> CONTESTED;
         default -> SHIPPED;
       };
     }
@@ -76,7 +82,12 @@ public class Checkout extends Workflow<Integer, String> {
       steps.run("fraud", RETRY, key -> request("screen", order, key));
     }
     steps.onFailure(() -> steps.run("refund", RETRY, key -> request("refund", order, key)));
-    steps.run("charge", RETRY, key -> request("charge", order, key));
+    steps.unit("open", () -> stock.book("open/" + order));
+    try {
+      steps.run("charge", RETRY, key -> request("charge", order, key));
+    } finally {
+      steps.unit("close", () -> stock.book("close/" + order));
+    }
     Duration timeout =
         Fate.of(order) == Fate.UNSHIPPED ? Duration.ofSeconds(10) : Duration.ofDays(3);
     return steps

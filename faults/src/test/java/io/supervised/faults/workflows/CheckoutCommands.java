@@ -5,12 +5,15 @@ import io.supervised.SupervisedException;
 import io.supervised.faults.app.AppCommands;
 import io.supervised.faults.workflows.Checkout.Fate;
 import io.supervised.launcher.TimeFactor;
+import io.supervised.workflow.History;
+import io.supervised.workflow.RunNotActiveException;
 import io.supervised.workflow.WorkflowRun;
 import io.supervised.workflow.Workflows;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,6 +24,9 @@ import org.awaitility.Awaitility;
 /** Executes a verb for a range of orders, and repeats each request that an outage has failed. */
 @Singleton
 class CheckoutCommands implements AppCommands {
+
+  /** The operations that an order reaches, even while the provider does not answer. */
+  private static final int EARLY_OPERATIONS = 3;
 
   private final ExecutorService clients = Executors.newFixedThreadPool(16);
 
@@ -64,12 +70,18 @@ class CheckoutCommands implements AppCommands {
   private String perform(String verb, int number) {
     WorkflowRun<Integer, String> run = workflows.of(Checkout.class, Integer.toString(number));
     return switch (verb) {
-      case "start" -> Boolean.toString(run.start(number));
+      case "start" -> {
+        run.start(number);
+        yield Fate.of(number) == Fate.WITHDRAWN ? withdraw(run, number) : "started";
+      }
       case "decide" -> {
         if (Fate.of(number) == Fate.SHIPPED) {
           run.signal(Checkout.SHIPPED, "parcel", "parcel " + number);
         } else if (Fate.of(number) == Fate.CANCELLED) {
           run.cancel();
+        } else if (Fate.of(number) == Fate.CONTESTED) {
+          run.signal(Checkout.SHIPPED, "parcel", "parcel " + number);
+          yield cancelUnlessEnded(run);
         }
         yield "decided";
       }
@@ -77,5 +89,22 @@ class CheckoutCommands implements AppCommands {
       case "stocks" -> String.join(" ", stocks.get(number).changes());
       default -> throw new IllegalArgumentException("Unknown command " + verb);
     };
+  }
+
+  /** Answers with the status until the run has reached its random point, so that the request is repeated. */
+  private static String withdraw(WorkflowRun<?, ?> run, int number) {
+    History history = run.history().orElseThrow();
+    return history.operations().size() > new SplittableRandom(number).nextInt(EARLY_OPERATIONS)
+        ? cancelUnlessEnded(run)
+        : history.status().name();
+  }
+
+  private static String cancelUnlessEnded(WorkflowRun<?, ?> run) {
+    try {
+      run.cancel();
+      return "cancelled";
+    } catch (RunNotActiveException ended) {
+      return "ended";
+    }
   }
 }

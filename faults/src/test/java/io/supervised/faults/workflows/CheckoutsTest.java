@@ -28,6 +28,9 @@ class CheckoutsTest {
 
   private static final int ORDERS = Integer.getInteger("checkouts", 120);
   private static final int WAVES = 6;
+  private static final String PAID = "COMPLETED, reserved 1, released 0, charged 1, refunded 0";
+  private static final String UNDONE =
+      "CANCELLED, reserved ([01]), released \\1, charged ([01]), refunded \\2";
   private static final Path LOGS = Path.of("target", "checkouts");
 
   private final List<AppProcess> nodes = new ArrayList<>();
@@ -134,13 +137,17 @@ class CheckoutsTest {
           .as("order %d", order)
           .matches(
               switch (Fate.of(order)) {
-                case SHIPPED -> "COMPLETED, reserved 1, released 0, charged 1, refunded 0";
+                case SHIPPED -> PAID;
                 case DECLINED -> "FAILED, reserved 1, released 1, charged 0, refunded 0";
                 case UNCONFIRMED, UNSHIPPED ->
                   "FAILED, reserved 1, released 1, charged 1, refunded 1";
-                case CANCELLED ->
-                  "CANCELLED, reserved ([01]), released \\1, charged ([01]), refunded \\2";
+                case CANCELLED, WITHDRAWN -> UNDONE;
+                // The first wave is decided last, when it waits for its shipments.
+                case CONTESTED -> order < ORDERS / WAVES ? PAID : PAID + "|" + UNDONE;
               });
+      assertThat(Collections.frequency(changes, "close/" + order))
+          .as("the clean-ups of order %d", order)
+          .isEqualTo(Collections.frequency(changes, "open/" + order));
     }
     int screened = IntStream.range(0, ORDERS)
         .map(order -> payments.effects("screen", order))

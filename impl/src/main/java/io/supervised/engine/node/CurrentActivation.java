@@ -104,4 +104,9 @@ record CurrentActivation(LiveChild live, NodeWiring node) implements ChildActiva
       return false;
     }
   }
+
+  @Override
+  public void replicateRestoredState() {
+    live.requireKeeper().replication().writeAndAwait();
+  }
 }

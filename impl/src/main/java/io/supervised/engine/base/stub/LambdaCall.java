@@ -8,7 +8,6 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -34,8 +33,8 @@ public record LambdaCall(Optional<String> resultType, Optional<String> lastCall)
     List<AbstractInsnNode> code = method.instructions();
     // A coverage tool shifts the positions, but not the lines.
     List<AbstractInsnNode> inLine = code.stream()
-        .filter(each ->
-            MethodCode.invoked(each).matches(invoked) && lineOf(each) == caller.getLineNumber())
+        .filter(each -> MethodCode.invoked(each).matches(invoked)
+            && MethodCode.lineOf(each) == caller.getLineNumber())
         .toList();
     for (AbstractInsnNode call : inLine) {
       int at = code.indexOf(call);
@@ -49,15 +48,6 @@ public record LambdaCall(Optional<String> resultType, Optional<String> lastCall)
       }
     }
     return Optional.empty();
-  }
-
-  private static int lineOf(AbstractInsnNode instruction) {
-    for (AbstractInsnNode each = instruction; each != null; each = each.getPrevious()) {
-      if (each instanceof LineNumberNode number) {
-        return number.line;
-      }
-    }
-    return -1;
   }
 
   private static Optional<String> lastCallOf(byte[] file, String body) {

@@ -18,8 +18,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** The instructions of one method, read from its class file. */
@@ -84,6 +86,19 @@ public final class MethodCode {
     return Stream.of(method.instructions.toArray())
         .filter(each -> each.getOpcode() >= 0)
         .toList();
+  }
+
+  List<TryCatchBlockNode> tryBlocks() {
+    return method.tryCatchBlocks;
+  }
+
+  static int lineOf(AbstractInsnNode instruction) {
+    for (AbstractInsnNode each = instruction; each != null; each = each.getPrevious()) {
+      if (each instanceof LineNumberNode number) {
+        return number.line;
+      }
+    }
+    return -1;
   }
 
   int positionOf(AbstractInsnNode instruction) {

@@ -1,0 +1,134 @@
+package io.supervised.workflow;
+
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.workflow.History.Kind;
+import io.supervised.workflow.History.State;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a requested cancellation does in one replay of {@code run}. It is thrown in place of each forward
+ * operation that has not ended, and never in place of a clean-up. The code after a finished step therefore still
+ * registers its compensation.
+ */
+final class Cancellation {
+
+  private final Journal journal;
+  private final JournalCursor cursor;
+  private final Class<?> workflow;
+
+  /** A call that a crash may have cut short is repeated first, or its effect would lack its compensation. */
+  private final @Nullable Operation inDoubt;
+
+  private boolean raised;
+
+  Cancellation(
+      Journal journal, JournalCursor cursor, Class<?> workflow, @Nullable Operation inDoubt) {
+    this.journal = journal;
+    this.cursor = cursor;
+    this.workflow = workflow;
+    this.inDoubt = inDoubt;
+  }
+
+  /** The number of recorded operations that the code can have reached at this point. */
+  int horizon() {
+    return raised ? JournalCursor.ALL : position();
+  }
+
+  /** The number of operations that precede the cancellation. */
+  int position() {
+    return journal.cancelledAt == null ? JournalCursor.ALL : journal.cancelledAt;
+  }
+
+  boolean isCallerCleanUp() {
+    return isCleanUp(Place.ofCaller());
+  }
+
+  /** Where the class file does not tell, whatever follows the cancellation is a clean-up. */
+  private boolean isCleanUp(Place place) {
+    return place == Place.UNKNOWN ? raised : place == Place.CLEAN_UP;
+  }
+
+  /** Whether it takes the place of an operation, which may be recorded, and may wait for a signal. */
+  boolean replaces(@Nullable Operation recorded, boolean cleanUp, @Nullable String signal) {
+    if (!journal.isCancelling()) {
+      return false;
+    } else if (journal.cancelledAt != null) {
+      // The recorded position binds, even where an earlier release has put it at a clean-up.
+      return (recorded == null || recorded.state == State.CANCELLED) && !(raised && cleanUp);
+    } else if (cleanUp
+        || (recorded != null && (recorded.state != State.PENDING || recorded == inDoubt))) {
+      return false;
+    }
+    return raised
+        || signal == null
+        || !journal.hasSignalBeforeCancellation(signal)
+        || cursor.firstUnvisited() != null;
+  }
+
+  /** Whether it takes the place of a misuse, at which the run would be stuck. */
+  boolean replacesMisuse() {
+    return !raised
+        && cursor.firstMissed(position()) == null
+        && replaces(null, isCallerCleanUp(), null);
+  }
+
+  Suspension raise() {
+    raised = true;
+    return new Suspension();
+  }
+
+  /** Is called once the code is known to fit the journal, because other code may have raised it too early. */
+  void recordIfRaised(long now) {
+    if (raised) {
+      journal.recordCancellation(now);
+    }
+  }
+
+  /** Whether the run is cancelled, once its method has ended. An outcome that an earlier signal has decided stands. */
+  boolean decidesOutcome(@Nullable Throwable thrown) {
+    if (!journal.isCancelling()) {
+      return false;
+    } else if (raised
+        || journal.cancelledAt != null
+        || !(thrown == null || thrown instanceof WorkflowFailure)) {
+      return true;
+    }
+    return journal.operations.stream()
+        .filter(each -> each.kind != Kind.CHANGE && !each.isCleanUp())
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.kind == Kind.AWAIT && last.state == State.DONE)
+        .isEmpty();
+  }
+
+  /** The failure of a clean-up, among what the method has thrown. It does not count if the run has got past it. */
+  Optional<Throwable> failedCleanUp(@Nullable Throwable thrown) {
+    boolean passed = journal.ending != null
+        || (journal.cancelledAt != null && !raised)
+        || cursor.firstMissed(JournalCursor.ALL) != null;
+    return thrown == null || !journal.isCancelling() || passed
+        ? Optional.empty()
+        : withSuppressed(thrown).filter(this::isOfCleanUp).findFirst();
+  }
+
+  /** A wrapper may hide the cancellation, and with it the exceptions of resources. */
+  private static Stream<Throwable> withSuppressed(Throwable thrown) {
+    return Stream.concat(
+        Stream.of(thrown),
+        FailureReason.withCauses(thrown).flatMap(each -> Stream.of(each.getSuppressed())));
+  }
+
+  private boolean isOfCleanUp(Throwable thrown) {
+    if (FailureReason.withCauses(thrown).anyMatch(Suspension.class::isInstance)) {
+      return false;
+    }
+    Optional<Operation> step = journal.failedStepOf(thrown);
+    if (step.isPresent()) {
+      return step.get().isCleanUp();
+    }
+    Place place = Place.of(thrown, workflow);
+    // A bug can be corrected, so a doubt about its place leaves the run stuck.
+    return thrown instanceof WorkflowFailure ? isCleanUp(place) : raised || place != Place.FORWARD;
+  }
+}

@@ -1,0 +1,220 @@
+package io.supervised.workflow;
+
+import static io.supervised.workflow.WorkflowStatus.CANCELLED;
+import static io.supervised.workflow.WorkflowStatus.COMPLETED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.DeliveryPolicy;
+import io.supervised.SupervisedEntity;
+import io.supervised.Supervisor;
+import io.supervised.junit.SupervisedCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The shapes of code and the limits of a node that {@link GeneratedWorkflowsTest} lacks. */
+@SupervisedCluster(nodes = 1)
+class CancellationTest extends ScriptedRuns {
+
+  private void cancelInStep(Steps steps) {
+    steps.run("cancel", key -> workflows.of(Scripted.class, steps.id()).cancel());
+  }
+
+  @Test
+  void each_exit_of_a_try_block_cleans_up() {
+    for (int exit : List.of(0, 1, 2, 3, 4)) {
+      play(steps -> {
+        for (String item : List.of("first", "second")) {
+          try {
+            effect(steps, item);
+            cancelInStep(steps);
+            if (exit == 0) {
+              continue;
+            } else if (exit == 1) {
+              break;
+            } else if (exit == 2) {
+              throw new WorkflowFailure("declined");
+            } else if (exit == 3) {
+              return;
+            }
+          } finally {
+            effect(steps, "after " + item);
+          }
+          return;
+        }
+        effect(steps, "next");
+      });
+      // The second round enters its try block before it reaches a step.
+      assertEnded(
+          CANCELLED,
+          exit == 0
+              ? new String[] {"first", "after first", "after second"}
+              : new String[] {"first", "after first"});
+    }
+  }
+
+  @Test
+  void a_handler_of_errors_is_a_clean_up_only_if_it_throws_them_again() {
+    play(steps -> {
+      try {
+        try {
+          steps.sleep("wait", DAY);
+        } catch (Throwable any) {
+          effect(steps, "undo");
+          throw any;
+        }
+      } catch (Throwable optional) {
+        effect(steps, "fallback");
+      }
+      effect(steps, "erase");
+    });
+    run.cancel();
+    assertEnded(CANCELLED, "undo");
+  }
+
+  private AutoCloseable rent(Steps steps, String name, AtomicBoolean down) {
+    effect(steps, "rent " + name);
+    return () -> steps.run("return " + name, Retry.NEVER, key -> {
+      if (down.getAndSet(false)) {
+        throw new IOException("down");
+      }
+      effects.add("return " + name);
+    });
+  }
+
+  @Test
+  @SuppressWarnings("try") // the resources are only closed
+  void a_resource_is_not_acquired_after_a_cancellation_and_is_closed_again_after_a_failure() {
+    AtomicBoolean down = new AtomicBoolean(true);
+    play(steps -> {
+      try (AutoCloseable car = rent(steps, "car", down)) {
+        cancelInStep(steps);
+        try (AutoCloseable trailer = rent(steps, "trailer", down)) {
+          effect(steps, "drive");
+        }
+      } catch (Exception failed) {
+        throw new IllegalStateException(failed);
+      }
+    });
+    assertStuck("SUPV08713", "down");
+    run.resume();
+    assertEnded(CANCELLED, "rent car", "return car");
+  }
+
+  private Consumer<Steps> printing(Consumer<Steps> preparation) {
+    return steps -> {
+      try {
+        preparation.accept(steps);
+        effect(steps, "print");
+      } finally {
+        effect(steps, "delete");
+      }
+    };
+  }
+
+  @Test
+  void a_step_runs_after_its_clean_up_only_if_the_code_allows_that() {
+    play(printing(steps -> {
+      throw new ArithmeticException("a bug");
+    }));
+    assertStuck("SUPV08712");
+    deploy(printing(steps -> {}));
+    run.resume();
+    assertStuck("SUPV08741", "'print'", "'delete'");
+    deploy(printing(steps -> steps.removed("delete")));
+    run.resume();
+    assertEnded(COMPLETED, "delete", "print");
+  }
+
+  @Test
+  void a_signal_without_room_is_refused_or_reported_and_lets_the_cancellation_pass() {
+    String large = "x".repeat(400_000);
+    play(steps -> {
+      steps.onFailure(() -> effect(steps, "refund"));
+      steps.call("document", key -> {
+        workflows.of(Scripted.class, steps.id()).signal(GO, "before the result", large);
+        return "d".repeat(700_000);
+      });
+      String reply = steps.await("reply", GO, DAY).orElseThrow();
+      steps.onFailure(() -> effect(steps, "took " + reply.length()));
+      steps.sleep("appeal", DAY);
+    });
+    assertStuck("SUPV08742");
+    assertThatThrownBy(() -> run.signal(GO, "after it", large)).hasMessageStartingWith("SUPV08740");
+    run.signal(GO, "smaller", "x".repeat(100_000));
+    run.cancel();
+    assertEnded(CANCELLED, "took 100000", "refund");
+  }
+
+  @SupervisedEntity
+  @DeliveryPolicy(maxAttempts = 1, maxConcurrent = 1)
+  public static class Queued extends Scripted {}
+
+  @Test
+  void a_passivation_leaves_no_doubt_about_a_step_until_that_begins() {
+    Supervisor supervisor = cluster.node(0).supervisor();
+    AtomicBoolean early = new AtomicBoolean(true);
+    List<String> ids = List.of("one", "two");
+    for (String each : ids) {
+      Scripted.SCRIPTS.put(
+          each,
+          steps -> steps.call("send", key -> {
+            steps.postpone(early.get() ? DAY : Duration.ZERO);
+            ids.forEach(any -> workflows.of(Queued.class, any).cancel());
+            return effects.add(isHandedOff(each) ? "a crash would hide this" : "sent");
+          }));
+      run = workflows.of(Queued.class, each);
+      run.start("");
+    }
+    cluster.elapse(Duration.ofHours(23));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> ids.stream().allMatch(each -> supervisor.isPassivated("queued/" + each)));
+    assertThat(ids).allMatch(this::isHandedOff);
+
+    early.set(false);
+    cluster.advanceTime(Duration.ofHours(2));
+    assertEnded(CANCELLED, "sent");
+  }
+
+  private boolean isHandedOff(String queued) {
+    return cluster
+        .node(0)
+        .supervisor()
+        .entities(Queued.class)
+        .read(queued, RunAccess.Committed.class)
+        .orElseThrow()
+        .journal()
+        .handedOff;
+  }
+
+  /** The file has a cancelled run whose inner clean-up has failed before the outer one ran. Never write it again. */
+  @Test
+  void a_stored_journal_with_a_premature_clean_up_is_replayed() throws IOException {
+    Scripted.SCRIPTS.put("stored", steps -> {
+      printing(inner -> {
+            try {
+              cancelInStep(steps);
+              steps.sleep("wait", DAY);
+            } finally {
+              steps.run("unlock", Retry.NEVER, key -> {
+                throw new IOException("down");
+              });
+            }
+          })
+          .accept(steps);
+      return null;
+    });
+    Path file = Path.of("src/test/resources/io/supervised/workflow/cancelled.journal");
+    assertThatCode(() -> workflows.checkReplay(Scripted.class, Files.readAllBytes(file)))
+        .doesNotThrowAnyException();
+  }
+}
