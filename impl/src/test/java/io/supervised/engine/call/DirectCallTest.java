@@ -40,7 +40,7 @@ class DirectCallTest {
         new CallChains(),
         codec,
         new CallOutcomes(codec, node),
-        node.calls().load(),
+        node.calls().admission(),
         (millis, task) -> {},
         () -> 0,
         ContextPropagation.NONE);
