@@ -150,9 +150,8 @@ public final class MergeStrategy extends PreferAvailabilityStrategy {
     }
     CacheJoinInfo cache = status.getCacheJoinInfo();
     List<Address> alone = List.of(node);
-    ConsistentHashFactory<?> factory = cache.getConsistentHashFactory();
-    ConsistentHash owners =
-        factory.create(cache.getNumOwners(), cache.getNumSegments(), alone, null);
+    ConsistentHash owners = ownedBy(
+        node, cache.getConsistentHashFactory(), cache.getNumOwners(), cache.getNumSegments());
     return with(
         status,
         new CacheTopology(
@@ -163,6 +162,12 @@ public final class MergeStrategy extends PreferAvailabilityStrategy {
             Phase.NO_REBALANCE,
             alone,
             identities.mapAddresses(alone)));
+  }
+
+  /** The hash has a capacity, because Infinispan reads a missing one as an empty list, at which the next merge fails. */
+  static ConsistentHash ownedBy(
+      Address node, ConsistentHashFactory<?> factory, int owners, int segments) {
+    return factory.create(owners, segments, List.of(node), Map.of(node, 1f));
   }
 
   /** A returning node ignores a topology unless its id exceeds those that its own partition has used. */
