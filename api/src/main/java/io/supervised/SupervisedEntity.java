@@ -46,7 +46,7 @@ public @interface SupervisedEntity {
   String name() default "";
 
   /**
-   * The idle time after which an entity is passivated; see {@link Supervised#passivateAfter()}.
+   * The idle time after which an entity is passivated; see {@link Supervised#passivateAfter()}. A node that is short of memory passivates it earlier.
    *
    * <p>Default: 10 minutes. Configuration key: {@code supervised.bean.<name>.passivate-after}.
    *

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     discovery = false,
     beans = {FencedLocks.class, LockChild.class})
+@Tag("proves:locks")
 class FencedLocksTest {
 
   private static final Duration LONG = TimeFactor.minutes(1);

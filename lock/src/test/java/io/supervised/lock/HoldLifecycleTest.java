@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
     discovery = false,
     beans = {FencedLocks.class, LockChild.class, HoldLifecycleTest.Importer.class},
     settings = {"supervised.defaults.restart=temporary", "supervised.defaults.max-restarts=0"})
+@Tag("proves:locks")
 class HoldLifecycleTest {
 
   private static final Duration LONG = TimeFactor.minutes(1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
     nodes = 1,
     discovery = false,
     beans = {RateLimits.class, RateLimitChild.class})
+@Tag("proves:rate-limits")
 class RateLimitsTest {
 
   private static final Rate THREE_A_DAY = new Rate(3, Duration.ofDays(1));

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
       "supervised.bean.fencedLock.passivate-after=1s",
       "supervised.bean.supervisedRateLimit.passivate-after=1s"
     })
+@Tag("proves:rate-limits")
 class ReleasedLimitsTest {
   private static final Rate DAILY = new Rate(1, Duration.ofDays(1));
   private static final Rate WEEKLY = new Rate(1, Duration.ofDays(7));

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     beans = {FencedLocks.class, LockChild.class, RateLimits.class, RateLimitChild.class},
     settings = {"supervised.admin.port=17780", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
+@Tag("proves:locks")
 class ReleasedLocksTest {
   private static final Rate THREE_A_DAY = new Rate(3, Duration.ofDays(1));
 

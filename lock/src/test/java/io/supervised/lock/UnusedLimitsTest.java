@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
     discovery = false,
     beans = {RateLimits.class, RateLimitChild.class},
     settings = {"supervised.segments=2", "supervised.names.remember-ended=1s"})
+@Tag("proves:rate-limits")
 class UnusedLimitsTest {
 
   private static final Rate TWO_A_DAY = new Rate(2, Duration.ofDays(1));

@@ -395,7 +395,7 @@ final class Replay implements Steps {
     }
     Operation found = cursor.visit(kind, name, compensating ? ALL : cancellation.horizon());
     boolean cleanUp =
-        found == null || found.cleanUp == null ? cancellation.isCallerCleanUp() : found.cleanUp;
+        (found == null || found.cleanUp == null) ? cancellation.isCallerCleanUp() : found.cleanUp;
     if (found != null) {
       found.cleanUp = cleanUp;
       names.add(name);

@@ -39,6 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
       "supervised.admin.port=17756",
       "supervised.admin.token=" + OperatorTest.TOKEN
     })
+@Tag("proves:workflow-access")
 class AccessTest extends ScriptedRuns {
 
   private static final List<String> ENDED = new CopyOnWriteArrayList<>();

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which exceptions of a step use up its attempts. */
+@Tag("proves:workflow-steps")
 class AttemptsTest {
 
   private static SimulatedRun attemptOnce(Retry retry, Exception thrown) {

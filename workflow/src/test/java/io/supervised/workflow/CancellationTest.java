@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shapes of code and the limits of a node that {@link GeneratedWorkflowsTest} lacks. */
 @SupervisedCluster(nodes = 1)
+@Tag("proves:workflow-cancellation")
 class CancellationTest extends ScriptedRuns {
 
   private void cancelInStep(Steps steps) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("nodes")
 @Isolated // the tests share static fields and ports
 @SupervisedCluster(settings = "supervised.lease.duration=20s")
+@Tag("proves:workflow-steps")
 class CrashTest {
 
   /** A checkout passes two for each write: 14 if it is shipped, and 20 if it is cancelled. */

@@ -16,6 +16,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -24,6 +25,9 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dworkflows.seed}. It reports a shrunk scenario for each rule that is broken.
  */
 @Isolated // it silences a logger
+@Tag("proves:workflow-steps")
+@Tag("proves:workflow-cancellation")
+@Tag("proves:workflow-stuck")
 class GeneratedWorkflowsTest {
 
   private static final int PROGRAMS = Integer.getInteger("workflows.programs", 2_000);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SupervisedCluster(
     nodes = 1,
     settings = {"supervised.admin.port=17750", "supervised.admin.token=" + OperatorTest.TOKEN})
+@Tag("proves:workflow-stuck")
 class OperatorTest extends ScriptedRuns {
 
   static final String TOKEN = "only-for-operators";

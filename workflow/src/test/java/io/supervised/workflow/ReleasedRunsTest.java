@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     nodes = 1,
     settings = {"supervised.admin.port=17760", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
+@Tag("proves:workflow-stuck")
 class ReleasedRunsTest {
   private Workflows workflows;
   private Supervisor supervisor;

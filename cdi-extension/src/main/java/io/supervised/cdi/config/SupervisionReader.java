@@ -5,6 +5,7 @@ import io.supervised.RestartLimit;
 import io.supervised.Supervised;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.executor.ServerExecutor;
@@ -220,7 +221,7 @@ final class SupervisionReader {
 
   /** The application's defaults skip locks and rate limits: a temporary one would lose its state in a failover. */
   private static <T> T inherited(String bean, T applicationDefault, T builtIn) {
-    return bean.equals(LockTable.BEAN) || bean.equals(LockTable.RATE_LIMIT_BEAN)
+    return bean.equals(LockTable.BEAN) || bean.equals(BeanNames.RATE_LIMITS)
         ? builtIn
         : applicationDefault;
   }

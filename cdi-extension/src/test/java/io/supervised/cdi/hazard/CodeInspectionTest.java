@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each method of these beans is named after the way in which it is written. */
 class CodeInspectionTest {
+  /** The id of each hazard, with the first method that it names. */
   private static List<String> hazardsOf(Class<?>... beans) {
     CodeInspection inspection = new CodeInspection();
     Stream.of(beans).forEach(inspection::see);

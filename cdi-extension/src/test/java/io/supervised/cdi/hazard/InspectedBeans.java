@@ -553,6 +553,4 @@ final class InspectedBeans {
       helper.half();
     }
   }
-
-  /** The id of each hazard, with the first method that it names. */
 }

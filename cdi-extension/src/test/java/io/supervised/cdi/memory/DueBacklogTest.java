@@ -1,27 +1,28 @@
 package io.supervised.cdi.memory;
 
-import io.supervised.DeliveryPolicy;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.stream.IntStream;
-import static org.assertj.core.api.Assertions.assertThat;
-import jakarta.inject.Inject;
-import io.supervised.Receive;
-import org.junit.jupiter.api.Tag;
-import io.supervised.SupervisedEntity;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import io.supervised.engine.testing.TestPorts;
-import io.supervised.ChildContext;
-import java.util.concurrent.CompletableFuture;
-import java.util.Queue;
-import java.nio.file.Path;
-import io.supervised.Keep;
-import io.supervised.Supervisor;
-import org.junit.jupiter.api.io.TempDir;
-import static org.awaitility.Awaitility.await;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.ChildContext;
+import io.supervised.DeliveryPolicy;
+import io.supervised.Keep;
+import io.supervised.Receive;
+import io.supervised.SupervisedEntity;
+import io.supervised.Supervisor;
 import io.supervised.cdi.Application;
+import io.supervised.engine.testing.TestPorts;
+import jakarta.inject.Inject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** More reminders are due than their bean may run, and than the index of their segment holds. */
 @Tag("nodes")
@@ -39,32 +40,52 @@ class DueBacklogTest {
   @SupervisedEntity(maxActive = 10)
   @DeliveryPolicy(maxConcurrent = 2)
   public static class Letter {
-    @Inject ChildContext self;
-    @Keep boolean sent;
+    @Inject
+    ChildContext self;
 
-    public void post() { self.remind("send", Duration.ZERO, new Due()); }
+    @Keep
+    boolean sent;
+
+    public void post() {
+      self.remind("send", Duration.ZERO, new Due());
+    }
 
     @Receive
-    public void send(Due due) { PROVIDER.join(); sent = SENT.add(self.id()); }
+    public void send(Due due) {
+      PROVIDER.join();
+      sent = SENT.add(self.id());
+    }
   }
 
   @SupervisedEntity(passivateAfter = "1s")
   public static class Alarm {
-    @Inject ChildContext self;
-    @Keep boolean rang;
+    @Inject
+    ChildContext self;
 
-    public void set() { self.remind("ring", Duration.ofSeconds(3), new Due()); }
+    @Keep
+    boolean rang;
+
+    public void set() {
+      self.remind("ring", Duration.ofSeconds(3), new Due());
+    }
 
     @Receive
-    public void ring(Due due) { rang = RANG.complete(null); }
+    public void ring(Due due) {
+      rang = RANG.complete(null);
+    }
   }
 
   @Test
   void they_wait_in_their_passivated_children_and_hold_up_no_other_bean(@TempDir Path store) {
-    try (Application app = Application.start(TestPorts.draw(), Map.of("supervised.segments", "1", "supervised.store.path", store.toString()), Letter.class, Alarm.class)) {
+    try (Application app = Application.start(
+        TestPorts.draw(),
+        Map.of("supervised.segments", "1", "supervised.store.path", store.toString()),
+        Letter.class,
+        Alarm.class)) {
       Supervisor node = app.supervisor();
       try {
-        IntStream.range(0, LETTERS).forEach(id -> node.entities(Letter.class).get(id).post());
+        IntStream.range(0, LETTERS)
+            .forEach(id -> node.entities(Letter.class).get(id).post());
         await().atMost(SOON).until(() -> node.countChildren() < 50);
         node.entities(Alarm.class).get(0).set();
         assertThat(RANG).succeedsWithin(SOON);

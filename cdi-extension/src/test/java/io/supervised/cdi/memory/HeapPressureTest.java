@@ -1,34 +1,35 @@
 package io.supervised.cdi.memory;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.supervised.engine.ClusterSupervisor;
-import java.util.Random;
-import io.supervised.ActivationFailedException;
-import java.util.Map;
-import java.util.stream.IntStream;
-import io.supervised.ReadOnly;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-import jakarta.inject.Inject;
-import org.junit.jupiter.api.Tag;
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.supervised.SupervisedEntity;
-import io.supervised.engine.testing.TestPorts;
-import io.supervised.ChildContext;
-import java.util.List;
-import java.nio.file.Path;
-import io.supervised.Keep;
-import io.supervised.Entities;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.function.Consumer;
-import static org.awaitility.Awaitility.await;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.ActivationFailedException;
+import io.supervised.ChildContext;
+import io.supervised.Entities;
+import io.supervised.Keep;
+import io.supervised.ReadOnly;
+import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.Launcher;
+import jakarta.inject.Inject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with a small heap and no setting for it, in a JVM of its own. */
 @Tag("processes")
@@ -40,31 +41,60 @@ class HeapPressureTest {
   /** Their bytes exceed the heap. */
   private static final int DOCUMENTS = 1_500;
 
-  @TempDir private Path store;
+  @TempDir
+  private Path store;
 
   @SupervisedEntity
   public static class Document {
-    @Inject ChildContext self;
-    @Keep byte[] content = {};
+    @Inject
+    ChildContext self;
+
+    @Keep
+    byte[] content = {};
+
     byte[] cache = {};
 
-    public void write(int bytes) { content = new byte[bytes]; new Random(1).nextBytes(content); }
+    public void write(int bytes) {
+      content = new byte[bytes];
+      new Random(1).nextBytes(content);
+    }
 
-    public void fillCache(int bytes) { cache = new byte[bytes]; }
+    public void fillCache(int bytes) {
+      cache = new byte[bytes];
+    }
 
-    public void writeAndSchedule(int bytes) { write(bytes); self.schedule(Duration.ofMinutes(5), () -> write(0)); }
+    public void writeAndSchedule(int bytes) {
+      write(bytes);
+      self.schedule(Duration.ofMinutes(5), () -> write(0));
+    }
 
     @ReadOnly
-    public int size() { return content.length + cache.length; }
+    public int size() {
+      return content.length + cache.length;
+    }
   }
 
   @ParameterizedTest
-  @CsvSource({"states, Serial", "caches, G1", "caches, Serial", "tasks, G1", "tasks, Serial", "garbage, G1", "garbage, Serial", "no store, G1", "no store, Serial"})
-  void the_node_stays_within_its_heap(String load, String collector) { run(load, collector, 128); }
+  @CsvSource({
+    "states, Serial",
+    "caches, G1",
+    "caches, Serial",
+    "tasks, G1",
+    "tasks, Serial",
+    "garbage, G1",
+    "garbage, Serial",
+    "no store, G1",
+    "no store, Serial"
+  })
+  void the_node_stays_within_its_heap(String load, String collector) {
+    run(load, collector, 128);
+  }
 
   @Test
   @Tag("gate")
-  void idle_entities_make_room_for_new_ones() { run("states", "G1", 128); }
+  void idle_entities_make_room_for_new_ones() {
+    run("states", "G1", 128);
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"G1", "Serial"})
@@ -75,14 +105,26 @@ class HeapPressureTest {
 
   private void run(String load, String collector, int megabytes) {
     Launcher.Result result = Launcher.jvm(HeapPressureTest.class, load, TestPorts.draw(), store)
-        .options("-Xmx" + megabytes + "m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1").run();
+        .options(
+            "-Xmx" + megabytes + "m",
+            "-XX:+Use" + collector + "GC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:TieredStopAtLevel=1")
+        .run();
     assertThat(result.exitCode()).as(result.output()).isZero();
   }
 
   public static void main(String[] arguments) {
-    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> { failure.printStackTrace(); Runtime.getRuntime().halt(1); });
+    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+      failure.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    });
     String load = arguments[0];
-    ClusterSupervisor node = Application.start(Integer.parseInt(arguments[1]), load.equals("no store") ? Map.of() : Map.of("supervised.store.path", arguments[2]), Document.class).supervisor();
+    ClusterSupervisor node = Application.start(
+            Integer.parseInt(arguments[1]),
+            load.equals("no store") ? Map.of() : Map.of("supervised.store.path", arguments[2]),
+            Document.class)
+        .supervisor();
     Entities<Document> documents = node.entities(Document.class);
     switch (load) {
       case "states" -> {
@@ -99,7 +141,9 @@ class HeapPressureTest {
         List<byte[]> ofOthers = new ArrayList<>();
         forEach(documents, 2 * DOCUMENTS, each -> {
           ofOthers.add(new byte[SIZE]);
-          if (ofOthers.size() == 600) { ofOthers.clear(); }
+          if (ofOthers.size() == 600) {
+            ofOthers.clear();
+          }
           each.write(1);
         });
       }
@@ -107,7 +151,8 @@ class HeapPressureTest {
         forEach(documents, DOCUMENTS, each -> each.write(SIZE / 2));
         assertThat(node.countPassivatedChildren()).isZero();
       }
-      case "restart" -> forEach(documents, DOCUMENTS, each -> assertThat(each.size()).isEqualTo(SIZE / 2));
+      case "restart" ->
+        forEach(documents, DOCUMENTS, each -> assertThat(each.size()).isEqualTo(SIZE / 2));
       default -> throw new IllegalArgumentException(load);
     }
     Runtime.getRuntime().halt(0);
@@ -119,7 +164,9 @@ class HeapPressureTest {
 
   private static void assertRefusal(ClusterSupervisor node, Consumer<Document> call) {
     Entities<Document> documents = node.entities(Document.class);
-    assertThatThrownBy(() -> forEach(documents, Integer.MAX_VALUE, call)).isInstanceOf(ActivationFailedException.class).hasMessageContaining("SUPV03330");
+    assertThatThrownBy(() -> forEach(documents, Integer.MAX_VALUE, call))
+        .isInstanceOf(ActivationFailedException.class)
+        .hasMessageContaining("SUPV03330");
     await().atMost(SOON).until(() -> node.problems().affectedByKind().containsKey("memory-low"));
     assertThat(documents.get(0).size()).isPositive();
   }

@@ -10,6 +10,7 @@ import io.supervised.faults.combination.disturbance.Drain;
 import io.supervised.faults.combination.disturbance.FullRestart;
 import io.supervised.faults.combination.disturbance.Kill;
 import io.supervised.faults.combination.disturbance.LostCommit;
+import io.supervised.faults.combination.disturbance.MemoryPressure;
 import io.supervised.faults.combination.disturbance.Move;
 import io.supervised.faults.combination.disturbance.NodeRestart;
 import io.supervised.faults.combination.disturbance.Passivation;
@@ -131,6 +132,7 @@ class CombinationTest {
         new FullRestart(),
         new Kill(),
         new LostCommit(),
+        new MemoryPressure(),
         new Move(),
         new NodeRestart(),
         new Passivation(),

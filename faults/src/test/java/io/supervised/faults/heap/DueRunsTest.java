@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("soak")
 @Tag("due-runs")
 @EnabledIfSystemProperty(named = "runs", matches = "[0-9]+")
+@Tag("proves:heap")
 class DueRunsTest {
 
   private static final int RUNS = Integer.getInteger("runs", 0);

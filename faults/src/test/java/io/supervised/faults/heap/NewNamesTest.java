@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("soak")
 @Tag("new-names")
 @EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+")
+@Tag("proves:heap")
 class NewNamesTest {
 
   private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("soak.minutes", 0));

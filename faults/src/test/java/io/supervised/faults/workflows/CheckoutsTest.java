@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs {@code -Dcheckouts} checkouts on three processes and PostgreSQL. Each fault meets a new wave of them. */
 @Tag("soak")
+@Tag("proves:workflow-steps")
+@Tag("proves:workflow-cancellation")
 class CheckoutsTest {
 
   private static final int ORDERS = Integer.getInteger("checkouts", 120);

@@ -217,8 +217,14 @@ public final class CacheMap implements ImportTarget {
   @Override
   public void forEachInHeap(BiConsumer<String, byte[]> action) {
     if (evicts()) {
-      segments().forEach(segment -> evicting.orElseThrow().segment(segment).ifPresent(entries -> entries.forEachResident(action)));
-    } else { forEachLocal(action); }
+      segments()
+          .forEach(segment -> evicting
+              .orElseThrow()
+              .segment(segment)
+              .ifPresent(entries -> entries.forEachResident(action)));
+    } else {
+      forEachLocal(action);
+    }
   }
 
   /** A stopping cache discards its entries, and a partial snapshot must not replace a journal. */

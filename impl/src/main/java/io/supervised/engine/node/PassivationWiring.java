@@ -1,6 +1,5 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.segment.passivation.UnusedChildren;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.Archiver;
@@ -9,6 +8,7 @@ import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import io.supervised.engine.segment.memory.MemoryGuard;
 import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
+import io.supervised.engine.segment.passivation.UnusedChildren;
 import java.util.Set;
 
 /** Connects the components that keep the memory of a node bounded. */
@@ -20,8 +20,7 @@ record PassivationWiring(NodeWiring node) {
   DueWakeup install(OnDemandChildren onDemand) {
     MemoryGuard memory = memoryGuard(onDemand.unused());
     SegmentMaintenance maintenance = node.segments.maintenance();
-    DueWakeup due =
-        new DueWakeup(onDemand, node.segments, node.host, memory::isExhausted);
+    DueWakeup due = new DueWakeup(onDemand, node.segments, node.host, memory::isExhausted);
     node.segments.setPassivation(due::index);
     node.host.deliveries().includeParked(due::parked);
     node.host.deliveries().onAdvance(due::check);
@@ -46,7 +45,13 @@ record PassivationWiring(NodeWiring node) {
   private MemoryGuard memoryGuard(MemoryGuard.Relief relief) {
     int limit = node.configuration.supervision().memoryLimit();
     MemoryGuard memory = new MemoryGuard(
-        node.name, limit, node.host.room(), relief, this::canEvict, node.registry.listings()::localBytes, System::nanoTime);
+        node.name,
+        limit,
+        node.host.room(),
+        relief,
+        this::canEvict,
+        node.registry.listings()::localBytes,
+        System::nanoTime);
     node.segments.setMemoryGuard(memory);
     if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
       node.lifecycle.onJoin(() -> {

@@ -54,7 +54,9 @@ public interface ReplicatedMap {
   void forEachLocal(BiConsumer<String, byte[]> action);
 
   /** As {@link #forEachLocal}, without the evicted entries. The action must not block. */
-  default void forEachInHeap(BiConsumer<String, byte[]> action) { forEachLocal(action); }
+  default void forEachInHeap(BiConsumer<String, byte[]> action) {
+    forEachLocal(action);
+  }
 
   /** Reads one segment. */
   void forEachIn(int segment, BiConsumer<String, byte[]> action);

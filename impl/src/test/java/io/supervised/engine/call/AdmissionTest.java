@@ -35,12 +35,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills the limits of a node with calls that no child takes. */
+@Tag("proves:overload")
 class AdmissionTest {
 
   private static final NodeId SELF = new NodeId(new UUID(0, 1));

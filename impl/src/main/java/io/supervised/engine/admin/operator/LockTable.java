@@ -2,6 +2,7 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.snapshot.Snapshot;
@@ -30,9 +31,6 @@ public record LockTable(NodeWiring parts) {
   /** Precedes the name of a lock in the name of its child. */
   public static final String PREFIX = BEAN + "-";
 
-  /** The name of the bean for rate limits, which comes with the locks. */
-  public static final String RATE_LIMIT_BEAN = "supervisedRateLimit";
-
   /**
    * A lock that is held.
    *
@@ -48,7 +46,7 @@ public record LockTable(NodeWiring parts) {
 
   /** Whether a child is a lock or a rate limit. Both fit any restored state. */
   public static boolean isLockOrRateLimit(String child) {
-    return child.startsWith(PREFIX) || child.startsWith(RATE_LIMIT_BEAN + "-");
+    return child.startsWith(PREFIX) || child.startsWith(BeanNames.RATE_LIMITS + "-");
   }
 
   /** Empty if this node has no {@code supervised-lock}. */

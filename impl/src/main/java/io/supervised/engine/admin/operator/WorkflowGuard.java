@@ -19,7 +19,7 @@ public final class WorkflowGuard {
 
   private static final String RUN_CLASS = "io.supervised.workflow.WorkflowEntity";
   private static final String MESSAGE_PREFIX = "io.supervised.workflow.Protocol$";
-  private static final String INBOX_PREFIX = "supervised-workflow-inbox/";
+  private static final String INBOX_PREFIX = EntityType.WORKFLOW_INBOXES + "/";
 
   private static final Pattern LIBRARY_FIELDS = Pattern.compile("(status|journal)\\b");
 

@@ -1,6 +1,5 @@
 package io.supervised.engine.child.activation;
 
-import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.child.CallReport;
@@ -14,6 +13,8 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.delivery.NodeDeliveries;
+import io.supervised.engine.child.executor.ActivationRoom;
+import io.supervised.engine.child.executor.BackgroundSlots;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.mailbox.AbandonedCalls;
 import io.supervised.engine.child.mailbox.CallChains;
@@ -142,7 +143,13 @@ public final class ChildHost {
   }
 
   public void stop(String child, Token token) {
-    find(child, token).ifPresent(live -> { boolean starting = !live.isRunning(); live.end().requestStop(); if (starting) { threads.startQueue().exempt(live.start()); } });
+    find(child, token).ifPresent(live -> {
+      boolean starting = !live.isRunning();
+      live.end().requestStop();
+      if (starting) {
+        threads.startQueue().exempt(live.start());
+      }
+    });
   }
 
   /** Removes an activation that has ended, unless the next one has replaced it. */
@@ -160,7 +167,13 @@ public final class ChildHost {
     return countsCalls;
   }
 
-  public ActivationRoom room() { return threads.startQueue().room(); }
+  public ActivationRoom room() {
+    return threads.startQueue().room();
+  }
+
+  public BackgroundSlots background() {
+    return threads.background();
+  }
 
   public NodeMetrics metrics() {
     return metrics;
@@ -325,7 +338,9 @@ public final class ChildHost {
 
   /** The running children that have reached the idle limit of their beans. */
   public List<LiveChild> idleChildren() {
-    return children.values().stream().filter(LiveChild::isIdleTimeoutReached).toList();
+    return children.values().stream()
+        .filter(each -> each.idleness().isIdleTimeoutReached())
+        .toList();
   }
 
   /** The longest stop timeout of any child, but at least {@code min}. */

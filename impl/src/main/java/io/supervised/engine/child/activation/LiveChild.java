@@ -1,6 +1,5 @@
 package io.supervised.engine.child.activation;
 
-import io.supervised.engine.child.executor.ActivationRoom;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Caller;
@@ -13,7 +12,6 @@ import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallModes;
@@ -25,6 +23,7 @@ import io.supervised.engine.child.delivery.ChildLedger;
 import io.supervised.engine.child.delivery.DeliveryContext;
 import io.supervised.engine.child.entity.EntityActivation;
 import io.supervised.engine.child.entity.EntityLife;
+import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Delivery;
@@ -473,67 +472,40 @@ public final class LiveChild implements EntityActivation, Movable {
     weigh();
   }
 
-  /** Whether it is running and has reached the idle limit of its bean. */
-  public boolean isIdleTimeoutReached() {
-    return untilIdleTimeout().filter(left -> left.isNegative() || left.isZero()).isPresent();
+  public Idleness idleness() {
+    return new Idleness(this, host);
   }
 
-  /** The time until it is passivated or ends if it stays idle; empty if it is not idle, or has no limit. */
-  Optional<Duration> untilIdleTimeout() {
-    OptionalLong since = idleSince();
-    if (since.isEmpty()) {
-      return Optional.empty();
-    }
-    long idle = host.timerClock().nanoTime() - since.getAsLong();
-    Optional<Duration> limit = plan.bean()
-        .policy()
-        .onDemand()
-        .flatMap(OnDemand::idleTimeout)
-        .map(timeout -> timeout.minusNanos(idle));
-    Optional<Duration> end = life.untilEnd(idle); // no stream: asked of all children twice a second
-    return end.isEmpty() || (limit.isPresent() && limit.get().compareTo(end.get()) < 0)
-        ? limit
-        : end;
-  }
-
-  /** When it was last used, by {@code TimerClock.nanoTime}; empty if it is busy, holds a resource or does not run. */
-  public OptionalLong idleSince() { return hasDueDelivery() ? OptionalLong.empty() : unusedSince(); }
-
-  /** As {@link #idleSince}, but also while a due reminder waits for its slot, which it can do in the passivated child. */
-  public OptionalLong idleOrWaitingSince() {
-    boolean mayLeave = !hasDueDelivery() || (!isTerminating() && currentLedger().backlog().outgoing() == 0 && !hasLocalWork() && slotRequest().isWaiting());
-    return mayLeave ? unusedSince() : OptionalLong.empty();
-  }
-
-  private OptionalLong unusedSince() {
-    return isRunning() && resources.isEmpty() && (parts.isEmpty() || parts().stream().noneMatch(ActivationPart::isBusy)) ? calls.idleSince() : OptionalLong.empty();
-  }
-
-  public boolean hasDueDelivery() { return usedLedger().filter(ChildLedger::keepsChildActive).isPresent(); }
-
-  /** Whether it has work that ends with this activation. */
-  public boolean hasLocalWork() { return timers.hasPendingWork() || host.workLoop(bean()).isPresent(); }
-
-  private SlotRequest slotRequest() {
-    return new SlotRequest(mailbox, Delivery.Background.DELIVERY, host.threads().background(), host.deliveries().laneOf(bean()));
+  SlotRequest slotRequest() {
+    return new SlotRequest(
+        mailbox,
+        Delivery.Background.DELIVERY,
+        host.threads().background(),
+        host.deliveries().laneOf(bean()));
   }
 
   // ---- memory
 
   /** Its part of the {@link ActivationRoom}, in bytes. */
-  public long weight() { return share.bytes(); }
+  public long weight() {
+    return share.bytes();
+  }
 
   /** Called when its state may have a new size. */
   void weigh() {
     StateKeeper state = keeper;
-    if (bean().passivates()) { share.resize(state == null ? 0 : state.checkpoint().bytes().length); }
+    if (bean().passivates()) {
+      share.resize(state == null ? 0 : state.checkpoint().bytes().length);
+    }
   }
 
   /** Called after its end. A request for a slot would keep it in the heap until its turn. */
   void release() {
     share.release();
     resources.releaseAll(plan.name());
-    if (ledger != null) { slotRequest().withdraw(); }
+    if (ledger != null) {
+      slotRequest().withdraw();
+    }
   }
 
   // ---- rebalancing

@@ -20,9 +20,13 @@ record SlotRequest(Mailbox mailbox, Delivery.Background kind, BackgroundSlots sl
     slots.acquire(lane, this);
   }
 
-  boolean isWaiting() { return slots.isWaiting(lane, this); }
+  boolean isWaiting() {
+    return slots.isWaiting(lane, this);
+  }
 
-  void withdraw() { slots.withdraw(lane, this); }
+  void withdraw() {
+    slots.withdraw(lane, this);
+  }
 
   @Override
   public void accept(Slot slot) {

@@ -18,7 +18,8 @@ public record TimerControl(ChildHost host) {
     for (LiveChild child : host.all()) {
       Stream<Duration> own = child.mailbox().isBusy() || child.heldEvents().isReleasing()
           ? Stream.of(Duration.ZERO)
-          : Stream.concat(child.timers().remainingTimes(), child.untilIdleTimeout().stream());
+          : Stream.concat(
+              child.timers().remainingTimes(), child.idleness().untilIdleTimeout().stream());
       own.min(Comparator.naturalOrder())
           .ifPresent(wait -> waits.put(child.plan().name(), wait));
     }

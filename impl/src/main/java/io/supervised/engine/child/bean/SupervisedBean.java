@@ -132,7 +132,9 @@ public record SupervisedBean(
     return workLoop().isPresent() || !crons.isEmpty() || !timers.isEmpty();
   }
 
-  public boolean passivates() { return policy.onDemand().filter(OnDemand::passivates).isPresent(); }
+  public boolean passivates() {
+    return policy.onDemand().filter(OnDemand::passivates).isPresent();
+  }
 
   /** Whether a call starts an absent child with this name, as it is known within its supervisor. */
   public boolean startsOnDemand(String child) {

@@ -4,7 +4,6 @@ import io.supervised.Child;
 import io.supervised.OutboxFullException;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.child.HostedChild;
-import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.StateKeeper;

@@ -19,26 +19,38 @@ public final class ActivationRoom {
   private volatile long calledLimit = Long.MAX_VALUE;
 
   /** The estimate in bytes. */
-  public long used() { return used.get(); }
+  public long used() {
+    return used.get();
+  }
 
   /** Sets the estimates from which a start waits, without and with a caller. */
-  public void limit(long uncalled, long called) { uncalledLimit = uncalled; calledLimit = called; }
+  public void limit(long uncalled, long called) {
+    uncalledLimit = uncalled;
+    calledLimit = called;
+  }
 
-  public boolean admits(boolean called) { return used() < (called ? calledLimit : uncalledLimit); }
+  public boolean admits(boolean called) {
+    return used() < (called ? calledLimit : uncalledLimit);
+  }
 
   /** What one activation takes. It is empty at first. */
   public final class Share {
     private long bytes;
     private boolean released;
 
-    public synchronized long bytes() { return bytes; }
+    public synchronized long bytes() {
+      return bytes;
+    }
 
     /** Has no effect after the release. */
     public synchronized void resize(int stateBytes) {
       set(released ? 0 : BYTES_PER_CHILD + (long) COPIES_OF_STATE * stateBytes);
     }
 
-    public synchronized void release() { released = true; set(0); }
+    public synchronized void release() {
+      released = true;
+      set(0);
+    }
 
     private void set(long next) {
       if (next != bytes) { // most writes keep the size, and need not contend

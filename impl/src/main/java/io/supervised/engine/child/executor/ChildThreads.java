@@ -43,7 +43,10 @@ public class ChildThreads implements AutoCloseable {
   private final ElasticPool starts;
   private final ElasticPool internalCallbacks;
   private final StartQueue startQueue;
-  private final BackgroundSlots background = new BackgroundSlots(MAX_CALLS * 4 / 5, this::callBack);
+  private final BackgroundSlots background =
+      new BackgroundSlots(MAX_CALLS * 4 / 5, this::callBack, (millis, task) -> {
+        var unused = trySchedule(task, millis);
+      });
   private final ClassLoader loader;
   private final Optional<ChildExecutors> managedExecutors;
   private final AtomicLong numbers = new AtomicLong();

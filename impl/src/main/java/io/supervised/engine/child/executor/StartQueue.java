@@ -1,6 +1,5 @@
 package io.supervised.engine.child.executor;
 
-import java.util.Optional;
 import io.supervised.engine.base.thread.Scheduler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +30,8 @@ public final class StartQueue {
   private final Executor threads;
   private final Scheduler timer;
   private final ActivationRoom room = new ActivationRoom();
-private final Line called = new Line(true);
-private final Line uncalled = new Line(false);
+  private final Line called = new Line(true);
+  private final Line uncalled = new Line(false);
   private final Map<Thread, Long> runningSince = new HashMap<>();
 
   /** The tasks that wait for a thread. Each will run whichever start is next then. */
@@ -52,22 +52,33 @@ private final Line uncalled = new Line(false);
     final Set<Runnable> free = new LinkedHashSet<>();
     final Set<Runnable> needingRoom = new LinkedHashSet<>();
 
-    Line(boolean hasCallers) { this.hasCallers = hasCallers; }
+    Line(boolean hasCallers) {
+      this.hasCallers = hasCallers;
+    }
 
-    int size() { return free.size() + needingRoom.size(); }
+    int size() {
+      return free.size() + needingRoom.size();
+    }
 
-    int ready() { return free.size() + (room.admits(hasCallers) ? needingRoom.size() : 0); }
+    int ready() {
+      return free.size() + (room.admits(hasCallers) ? needingRoom.size() : 0);
+    }
 
     Optional<Runnable> take() {
-      Iterator<Runnable> oldest = (free.isEmpty() && room.admits(hasCallers) ? needingRoom : free).iterator();
-      if (!oldest.hasNext()) { return Optional.empty(); }
+      Iterator<Runnable> oldest =
+          (free.isEmpty() && room.admits(hasCallers) ? needingRoom : free).iterator();
+      if (!oldest.hasNext()) {
+        return Optional.empty();
+      }
       Runnable next = oldest.next();
       oldest.remove();
       return Optional.of(next);
     }
   }
 
-  public ActivationRoom room() { return room; }
+  public ActivationRoom room() {
+    return room;
+  }
 
   /** Queues a start, unless this throws because no thread is available. */
   public synchronized void add(Runnable start, boolean needsRoom) {
@@ -92,15 +103,20 @@ private final Line uncalled = new Line(false);
 
   /** Lets a start run without room, because its child has been asked to stop and will create no instance. */
   public synchronized void exempt(Runnable start) {
-    if (uncalled.needingRoom.remove(start) || called.needingRoom.remove(start)) { uncalled.free.add(start); }
+    if (uncalled.needingRoom.remove(start) || called.needingRoom.remove(start)) {
+      uncalled.free.add(start);
+    }
   }
 
   /** Whether a start is preferred, and has not begun. */
-  public synchronized boolean isPreferred(Runnable start) { return called.free.contains(start) || called.needingRoom.contains(start); }
+  public synchronized boolean isPreferred(Runnable start) {
+    return called.free.contains(start) || called.needingRoom.contains(start);
+  }
 
   private void admit() {
     try {
-      while (submitted < called.ready() + uncalled.ready() && submitted + runningSince.size() < cores + 2 * blocked) {
+      while (submitted < called.ready() + uncalled.ready()
+          && submitted + runningSince.size() < cores + 2 * blocked) {
         threads.execute(this::runNext);
         submitted++;
       }

@@ -194,7 +194,9 @@ public final class ChildTimers {
   }
 
   /** Whether a passivation would cancel a task, an event or an {@code @Every} method. */
-  public synchronized boolean hasPendingWork() { return !due.isEmpty() && due.stream().anyMatch(TimerEntry::countsAsUse); }
+  public synchronized boolean hasPendingWork() {
+    return !due.isEmpty() && due.stream().anyMatch(TimerEntry::countsAsUse);
+  }
 
   public void clockChanged() {
     allDue().forEach(TimerEntry::clockChanged);

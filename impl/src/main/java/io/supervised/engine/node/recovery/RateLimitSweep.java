@@ -2,6 +2,7 @@ package io.supervised.engine.node.recovery;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.registry.ChildEntry;
@@ -23,9 +24,6 @@ import java.util.concurrent.Semaphore;
  * For one thread at a time.
  */
 public final class RateLimitSweep {
-
-  /** The name of the bean in {@code supervised-lock}. */
-  public static final String BEAN = "supervisedRateLimit";
 
   /** The period of {@link #proceed}. */
   public static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -81,11 +79,14 @@ public final class RateLimitSweep {
       return;
     }
     try {
-      registry.listings().in(segment.number, List.of(BEAN)).forEach((key, entry) -> {
-        if (isLimitWithoutReminder(entry)) {
-          found.add(RegistryKey.name(key));
-        }
-      });
+      registry
+          .listings()
+          .in(segment.number, List.of(BeanNames.RATE_LIMITS))
+          .forEach((key, entry) -> {
+            if (isLimitWithoutReminder(entry)) {
+              found.add(RegistryKey.name(key));
+            }
+          });
     } catch (SupervisedException unavailable) {
       EngineLog.LOG.debugf(
           unavailable, "the rate limits of segment %d are read in the next round", segment.number);
@@ -95,7 +96,10 @@ public final class RateLimitSweep {
   private static boolean isLimitWithoutReminder(ChildEntry entry) {
     return entry.isPassivated()
         && entry.work().isNone()
-        && entry.storedSpec().filter(spec -> spec.bean().equals(BEAN)).isPresent();
+        && entry
+            .storedSpec()
+            .filter(spec -> spec.bean().equals(BeanNames.RATE_LIMITS))
+            .isPresent();
   }
 
   private void activateSome() {

@@ -222,7 +222,9 @@ public final class SpillMap extends AbstractMap<String, byte[]> {
     return resident;
   }
 
-  public synchronized void forEachResident(BiConsumer<String, byte[]> action) { resident.forEach(action); }
+  public synchronized void forEachResident(BiConsumer<String, byte[]> action) {
+    resident.forEach(action);
+  }
 
   /** Lists the entries that are not states. */
   public synchronized SegmentListing list(boolean withEvicted) {

@@ -24,8 +24,10 @@ public record EntityExpiry(
       return null;
     }
     long nanos = children.timerClock().nanoTime();
-    long lastUse =
-        children.find(child).map(live -> live.idleSince().orElse(nanos)).orElse(nanos);
+    long lastUse = children
+        .find(child)
+        .map(live -> live.idleness().idleSince().orElse(nanos))
+        .orElse(nanos);
     long idleSince = Math.min(usedUntil, now() - TimeUnit.NANOSECONDS.toMillis(nanos - lastUse));
     return new Expiry(idleSince + limit.get().toMillis(), idleSince);
   }

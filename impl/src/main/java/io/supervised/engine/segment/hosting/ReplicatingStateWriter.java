@@ -173,6 +173,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
     CompletionStage<WriteOutcome> outcome = stored
         ? request.activation().keepState(request.token(), state)
         : request.activation().writeState(request.token(), state, unchangedSince);
+    shared.children.background().observe(outcome);
     Commit previous = lastCommit.getAndSet(new Commit(state, outcome));
     revisions.written(previous == null ? Snapshot.NONE : previous.record(), state);
     return outcome;

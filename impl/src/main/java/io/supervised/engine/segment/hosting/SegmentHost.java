@@ -117,7 +117,9 @@ public final class SegmentHost implements AutoCloseable {
     memory = Optional.of(guard);
   }
 
-  public Optional<Problem> memoryProblem() { return memory.flatMap(MemoryGuard::problem); }
+  public Optional<Problem> memoryProblem() {
+    return memory.flatMap(MemoryGuard::problem);
+  }
 
   // ---- from the core
 

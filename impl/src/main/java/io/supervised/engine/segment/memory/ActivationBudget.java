@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.memory;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
 import io.supervised.engine.child.executor.ActivationRoom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how much of the {@link ActivationRoom} the active children may keep. A collection shows how much heap is
@@ -11,7 +11,7 @@ import io.supervised.engine.child.executor.ActivationRoom;
 final class ActivationBudget {
 
   /** Passivation aims at this share of the limit. The rest is for calls, failovers and errors of the estimate. */
-  private static final double TARGET = 0.8;
+  private static final double TARGET = 0.7;
 
   /** The limit in margins. Starts may exceed the budget by one margin, or by two if they have a caller. */
   private static final int MARGINS_PER_LIMIT = 16;
@@ -34,7 +34,10 @@ final class ActivationBudget {
   /** The highest estimate since the old generation last shrank. Passivated children stay there as garbage until then. */
   private long peak;
 
-  ActivationBudget(int limitPercent, ActivationRoom room) { this.limitPercent = limitPercent; this.room = room; }
+  ActivationBudget(int limitPercent, ActivationRoom room) {
+    this.limitPercent = limitPercent;
+    this.room = room;
+  }
 
   /** Takes a reading and the monotonic time in nanoseconds. Returns whether the reading reveals a new shortage. */
   boolean measure(HeapReading heap, long now) {
@@ -44,7 +47,9 @@ final class ActivationBudget {
     long target = (long) (TARGET * limit);
     boolean full = before != null && heap.fullCollections() > before.fullCollections();
     margin = limit / MARGINS_PER_LIMIT;
-    peak = before == null || full || heap.oldUsed() < before.oldUsed() ? room.used() : Math.max(peak, room.used());
+    peak = before == null || full || heap.oldUsed() < before.oldUsed()
+        ? room.used()
+        : Math.max(peak, room.used());
 
     if (before != null && heap.collections() == before.collections()) {
       long proven = room.used() + target - (heap.heapMax() - heap.heapFree());
@@ -60,12 +65,18 @@ final class ActivationBudget {
   }
 
   /** The bytes of the room that passivation should release; all of them while a node refuses children. */
-  long surplus(boolean refusing) { return room.used() - bytes(refusing); }
+  long surplus(boolean refusing) {
+    return room.used() - bytes(refusing);
+  }
 
   /** Whether starts without a caller would wait. */
-  boolean isExhausted(boolean refusing) { return surplus(refusing) >= margin; }
+  boolean isExhausted(boolean refusing) {
+    return surplus(refusing) >= margin;
+  }
 
-  private long bytes(boolean refusing) { return refusing ? 0 : budget; }
+  private long bytes(boolean refusing) {
+    return refusing ? 0 : budget;
+  }
 
   /**
    * Limits the starts. Only a node that refuses children holds them for good. On any other, a called child waits at most

@@ -19,7 +19,6 @@ final class HeapGauge {
     FULL
   }
 
-
   /** Incremental and concurrent collectors need several collections, and time for marking, to reclaim the old generation. */
   private static final int COLLECTIONS_TO_CONFIRM = 5;
 
@@ -41,8 +40,7 @@ final class HeapGauge {
   Level measure(HeapReading heap, long now) {
     HeapReading before = previous == null ? heap : previous;
     previous = heap;
-    if (heap.oldUsed()
-        <= heap.limit(limitPercent)) {
+    if (heap.oldUsed() <= heap.limit(limitPercent)) {
       excess = null;
       return Level.NORMAL;
     }

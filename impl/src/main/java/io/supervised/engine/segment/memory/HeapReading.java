@@ -68,5 +68,7 @@ record HeapReading(
   }
 
   /** The size of the old generation that a percentage of the heap allows. */
-  long limit(int percent) { return (long) Math.min(percent / 100.0 * heapMax, OLD_GENERATION_LIMIT * oldMax); }
+  long limit(int percent) {
+    return (long) Math.min(percent / 100.0 * heapMax, OLD_GENERATION_LIMIT * oldMax);
+  }
 }

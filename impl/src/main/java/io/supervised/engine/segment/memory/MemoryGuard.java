@@ -23,8 +23,6 @@ public final class MemoryGuard {
   /** How often {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofMillis(100);
 
-  
-
   /** Entries count as growing once their increase exceeds one part in this many of the free heap. */
   private static final int GROWTH_DIVISOR = 32;
 
@@ -73,13 +71,15 @@ public final class MemoryGuard {
   public MemoryGuard(
       String node,
       int limitPercent,
-ActivationRoom room, Relief relief, BooleanSupplier evicts,
+      ActivationRoom room,
+      Relief relief,
+      BooleanSupplier evicts,
       LongSupplier entryBytes,
       LongSupplier clock) {
     this.node = node;
     this.gauge = new HeapGauge(limitPercent, () -> new SoftReference<>(new Object()));
-this.budget = new ActivationBudget(limitPercent, room);
-this.relief = relief;
+    this.budget = new ActivationBudget(limitPercent, room);
+    this.relief = relief;
     this.evicts = evicts;
     this.entryBytes = entryBytes;
     this.clock = clock;
@@ -90,7 +90,8 @@ this.relief = relief;
     HeapReading heap = HeapReading.take();
     Level level = gauge.measure(heap, clock.getAsLong());
     boolean relieved = relieve(heap);
-try { report(scope(relieved && scope == Scope.NONE ? Level.NORMAL : level, heap), heap);
+    try {
+      report(scope(relieved && scope == Scope.NONE ? Level.NORMAL : level, heap), heap);
       if (scope == Scope.CLUSTER) {
         local.map(Problem::message).ifPresent(cluster::raise);
       }
@@ -114,10 +115,14 @@ try { report(scope(relieved && scope == Scope.NONE ? Level.NORMAL : level, heap)
   }
 
   /** Whether {@link #check} has work even if the heap does not change. */
-  public boolean isActing() { return hasSurplus || refusal().isPresent(); }
+  public boolean isActing() {
+    return hasSurplus || refusal().isPresent();
+  }
 
   /** Whether work that can wait should stay in its passivated child. */
-  public boolean isExhausted() { return exhausted; }
+  public boolean isExhausted() {
+    return exhausted;
+  }
 
   Scope scope(Level level, HeapReading heap) {
     if (level == Level.NORMAL) {

@@ -52,9 +52,7 @@ final class DueTimes {
 
   /** Removes and returns a child that is due. */
   Optional<Due> poll(Instant now) {
-    return hasDue(now)
-        ? Optional.ofNullable(earliest.pollFirst())
-        : Optional.empty();
+    return hasDue(now) ? Optional.ofNullable(earliest.pollFirst()) : Optional.empty();
   }
 
   boolean hasDue(Instant now) {

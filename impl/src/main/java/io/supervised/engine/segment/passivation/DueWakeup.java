@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.passivation;
 
-import io.supervised.engine.segment.passivation.DueTimes.Due;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
@@ -12,6 +11,7 @@ import io.supervised.engine.segment.hosting.HostedSegment;
 import io.supervised.engine.segment.hosting.PassivationListener;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentThreads;
+import io.supervised.engine.segment.passivation.DueTimes.Due;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +46,6 @@ public final class DueWakeup {
   /** Bounds how long the index of a released segment is retained. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
-
   private final OnDemandChildren children;
   private final Collection<HostedSegment> hosted;
   private final SegmentThreads threads;
@@ -71,9 +70,12 @@ public final class DueWakeup {
   private final AtomicBoolean checksSoon = new AtomicBoolean();
 
   public DueWakeup(
-      OnDemandChildren children, SegmentHost segments, ChildHost host, BooleanSupplier lacksMemory) {
+      OnDemandChildren children,
+      SegmentHost segments,
+      ChildHost host,
+      BooleanSupplier lacksMemory) {
     this.children = children;
-this.limit = children.unused().wakes;
+    this.limit = children.unused().wakes;
     this.hosted = segments.held();
     this.threads = segments.threads();
     this.host = host;
@@ -139,7 +141,7 @@ this.limit = children.unused().wakes;
       return;
     }
     boolean mayWake = children.mayWake();
-boolean exhausted = lacksMemory.getAsBoolean();
+    boolean exhausted = lacksMemory.getAsBoolean();
 
     threads.execute(() -> {
       indexes.keySet().retainAll(new HashSet<>(hosted));
@@ -149,7 +151,9 @@ boolean exhausted = lacksMemory.getAsBoolean();
       for (PassivatedIndex index : open) {
         while (mayWake && index.segment().mayWrite()) {
           Due due = index.poll(now, bean -> limit.hasPlace(bean, exhausted)).orElse(null);
-          if (due == null) { break; }
+          if (due == null) {
+            break;
+          }
           activateIfDue(index, due, now);
         }
       }
@@ -165,7 +169,7 @@ boolean exhausted = lacksMemory.getAsBoolean();
   /** One segment at a time, which bounds the heap that scans take. */
   private void scanNext(Iterator<PassivatedIndex> open) {
     assert threads.isCurrent();
-Instant now = clock.get();
+    Instant now = clock.get();
     while (!scanning && open.hasNext()) {
       PassivatedIndex index = open.next();
       if (index.needsScan(now) && index.segment().mayWrite()) {
@@ -184,7 +188,7 @@ Instant now = clock.get();
     assert threads.isCurrent();
     SegmentSupervisor supervisor = index.segment().supervisor();
     String child = due.child();
-limit.begin(child, due.bean());
+    limit.begin(child, due.bean());
     var unused = supervisor
         .resolving(child, false, () -> {
           ChildEntry entry = supervisor.known(child);

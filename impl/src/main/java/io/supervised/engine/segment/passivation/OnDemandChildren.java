@@ -1,18 +1,16 @@
 package io.supervised.engine.segment.passivation;
 
-import io.supervised.engine.problem.Problem;
-import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.ChildSpec;
 import io.supervised.OverloadedException;
 import io.supervised.StartResult;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.child.activation.ChildHost;
-import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.EntityType;
-import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.CreatingMethods;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.StoredSpec;
@@ -24,16 +22,11 @@ import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.hosting.SegmentHost;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -46,8 +39,6 @@ import java.util.stream.Stream;
  * and happens once. Thread-safe.
  */
 public final class OnDemandChildren {
-
-  
 
   private final List<SupervisedBean> beans;
   private final ChildOperations operations;
@@ -87,7 +78,7 @@ public final class OnDemandChildren {
         registry, beans, child -> candidates(child, any -> true).stream(), operations, states);
     this.localName = localName;
     this.blockingExecutor = blockingExecutor;
-this.unusedChildren = new UnusedChildren(beans, host, segments, inFlight, blockingExecutor);
+    this.unusedChildren = new UnusedChildren(beans, host, segments, inFlight, blockingExecutor);
   }
 
   /**
@@ -140,8 +131,12 @@ this.unusedChildren = new UnusedChildren(beans, host, segments, inFlight, blocki
 
   /** A node at its memory limit still activates an existing child if it can passivate others for it. */
   private boolean refusesToWake(String child) {
-    Optional<Problem> shortage = segments.memoryProblem().filter(any -> !host.room().admits(true) && !unusedChildren.isPassivating());
-    shortage.ifPresent(problem -> passivatedBean(child).ifPresent(bean -> refuseForMemory(child, bean, new OverloadedException(problem.message()))));
+    Optional<Problem> shortage = segments
+        .memoryProblem()
+        .filter(any -> !host.room().admits(true) && !unusedChildren.isPassivating());
+    shortage.ifPresent(problem -> passivatedBean(child)
+        .ifPresent(
+            bean -> refuseForMemory(child, bean, new OverloadedException(problem.message()))));
     return shortage.isPresent();
   }
 
@@ -222,8 +217,10 @@ this.unusedChildren = new UnusedChildren(beans, host, segments, inFlight, blocki
               OperationLog.LOG.notStartedOnDemand(
                   child, String.valueOf(ChildOperations.reason(failure).getMessage()));
             } else if (result instanceof StartResult.Rejected rejected
-                && rejected.why() instanceof OverloadedException) { refuseForMemory(child, bean, rejected.why());
-} else if (result instanceof StartResult.Rejected rejected && segments.entry(child).filter(ChildEntry::isLegacyPassivation).isPresent()) {
+                && rejected.why() instanceof OverloadedException) {
+              refuseForMemory(child, bean, rejected.why());
+            } else if (result instanceof StartResult.Rejected rejected
+                && segments.entry(child).filter(ChildEntry::isLegacyPassivation).isPresent()) {
               host.problems().startFailed(child, bean, rejected.why());
             }
             inFlight.remove(child);
@@ -241,5 +238,7 @@ this.unusedChildren = new UnusedChildren(beans, host, segments, inFlight, blocki
   }
 
   /** The part that ends unused children. It shares {@link #inFlight}, so that no child starts while it is ending. */
-  public UnusedChildren unused() { return unusedChildren; }
+  public UnusedChildren unused() {
+    return unusedChildren;
+  }
 }

@@ -1,13 +1,11 @@
 package io.supervised.engine.segment.passivation;
 
-import java.util.function.BinaryOperator;
-import io.supervised.engine.registry.StoredSpec;
 import static java.util.Objects.requireNonNull;
-import java.util.function.Predicate;
-import java.util.Comparator;
+
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.hosting.HostedSegment;
 import io.supervised.engine.segment.hosting.PassivationListener;
 import io.supervised.engine.segment.hosting.SegmentThreads;
@@ -15,6 +13,7 @@ import io.supervised.engine.segment.passivation.DueTimes.Due;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The due times and parked deliveries of one segment's passivated children, in bounded memory. For the thread of the segments, except for {@link #parked}. */
@@ -75,14 +76,20 @@ final class PassivatedIndex implements PassivationListener {
       overdue.computeIfAbsent(due.bean(), first -> new DueTimes()).add(due);
     }
     for (Map.Entry<String, DueTimes> each : overdue.entrySet()) {
-      if (each.getValue().hasDue(now) && beans.test(each.getKey())) { return each.getValue().poll(now); }
+      if (each.getValue().hasDue(now) && beans.test(each.getKey())) {
+        return each.getValue().poll(now);
+      }
     }
     return Optional.empty();
   }
 
-  private Optional<Due> dueOf(String child, ChildEntry entry) { return dueTime.apply(child, entry).map(time -> new Due(time, child, beanOf(entry))); }
+  private Optional<Due> dueOf(String child, ChildEntry entry) {
+    return dueTime.apply(child, entry).map(time -> new Due(time, child, beanOf(entry)));
+  }
 
-  private static String beanOf(ChildEntry entry) { return entry.storedSpec().map(StoredSpec::bean).orElse("").intern(); }
+  private static String beanOf(ChildEntry entry) {
+    return entry.storedSpec().map(StoredSpec::bean).orElse("").intern();
+  }
 
   Map<String, Integer> parked() {
     return parked;
@@ -116,7 +123,7 @@ final class PassivatedIndex implements PassivationListener {
 
   /** Offers a due child again that could not be activated. */
   void postpone(Due due) {
-String child = due.child();
+    String child = due.child();
     assert threads.isCurrent();
     if (postponed.size() >= DueTimes.CAPACITY / 4) {
       startOverLater();
@@ -145,7 +152,11 @@ String child = due.child();
 
   /** The time before which no child is due and no scan is needed. */
   Instant nextCheck() {
-    return outdated ? Instant.MIN : overdue.values().stream().map(DueTimes::nextCheck).reduce(times.nextCheck(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    return outdated
+        ? Instant.MIN
+        : overdue.values().stream()
+            .map(DueTimes::nextCheck)
+            .reduce(times.nextCheck(), BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
   boolean needsScan(Instant now) {
@@ -153,17 +164,26 @@ String child = due.child();
   }
 
   private Optional<String> beanToRefill(Instant now) {
-    return overdue.entrySet().stream().filter(each -> each.getValue().needsRefill(now)).map(Map.Entry::getKey).findAny();
+    return overdue.entrySet().stream()
+        .filter(each -> each.getValue().needsRefill(now))
+        .map(Map.Entry::getKey)
+        .findAny();
   }
 
   /** What a scan looks for: all times from one on, or those of one bean that have passed. */
   private record Search(Due from, @Nullable String bean, Instant now) {
 
-    Instant lastRow() { return bean == null ? now.plus(LOOK_AHEAD) : now; }
+    Instant lastRow() {
+      return bean == null ? now.plus(LOOK_AHEAD) : now;
+    }
 
-    boolean covers(Instant time) { return bean == null || !time.isAfter(now); }
+    boolean covers(Instant time) {
+      return bean == null || !time.isAfter(now);
+    }
 
-    boolean covers(ChildEntry entry) { return bean == null || bean.equals(beanOf(entry)); }
+    boolean covers(ChildEntry entry) {
+      return bean == null || bean.equals(beanOf(entry));
+    }
   }
 
   /** Reads the segment in the background, without its states, and completes with whether that has succeeded. */
@@ -178,8 +198,7 @@ String child = due.child();
         .scan(
             (entries, archive) -> {
               entries.putAll(unwritten);
-              Optional<Instant> unread =
-                  archive.flatMap(rows -> addDueRows(rows, entries, search));
+              Optional<Instant> unread = archive.flatMap(rows -> addDueRows(rows, entries, search));
               return select(entries, search, unread.filter(search::covers));
             },
             found -> {
@@ -217,7 +236,7 @@ String child = due.child();
       return !row.history().ticks().isEmpty() || row.parked() > 0 || row.dueMillis() <= 0;
     });
     Instant from = search.from().time();
-long first = from.isAfter(Instant.EPOCH) ? from.toEpochMilli() : 1;
+    long first = from.isAfter(Instant.EPOCH) ? from.toEpochMilli() : 1;
     List<Long> added = new ArrayList<>();
     AtomicReference<@Nullable Instant> unread = new AtomicReference<>();
     archive.forEachDue(segment.number, first, (key, row) -> {
@@ -227,7 +246,10 @@ long first = from.isAfter(Instant.EPOCH) ? from.toEpochMilli() : 1;
         unread.set(Instant.ofEpochMilli(time));
         return false;
       }
-      if (ArchiveReader.covers(key) && search.covers(row) && entries.putIfAbsent(key, row) == null && time > first) {
+      if (ArchiveReader.covers(key)
+          && search.covers(row)
+          && entries.putIfAbsent(key, row) == null
+          && time > first) {
         added.add(time);
       }
       return true;
@@ -237,7 +259,9 @@ long first = from.isAfter(Instant.EPOCH) ? from.toEpochMilli() : 1;
 
   private Found select(Map<String, ChildEntry> entries, Search search, Optional<Instant> unread) {
     List<Due> due = entries.entrySet().stream()
-        .filter(each -> search.covers(each.getValue())).flatMap(each -> dueOf(each.getKey(), each.getValue()).stream()).filter(each -> each.compareTo(search.from()) >= 0 && search.covers(each.time()))
+        .filter(each -> search.covers(each.getValue()))
+        .flatMap(each -> dueOf(each.getKey(), each.getValue()).stream())
+        .filter(each -> each.compareTo(search.from()) >= 0 && search.covers(each.time()))
         .sorted()
         .limit(DueTimes.CAPACITY + 1) // the last one becomes the cutoff
         .toList();

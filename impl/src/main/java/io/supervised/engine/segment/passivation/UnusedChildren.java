@@ -1,29 +1,29 @@
 package io.supervised.engine.segment.passivation;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import io.supervised.engine.child.bean.OnDemand;
-import java.util.concurrent.Executor;
-import io.supervised.engine.child.activation.ChildHost;
-import java.util.stream.Collectors;
-import java.util.ArrayDeque;
-import java.util.concurrent.ConcurrentHashMap;
-import io.supervised.engine.child.activation.LiveChild;
-import java.util.Map;
-import java.util.List;
-import io.supervised.engine.segment.OperationLog;
-import java.util.function.Predicate;
 import io.supervised.engine.child.StateOperations;
-import java.util.OptionalLong;
-import java.util.Set;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
-import java.util.concurrent.CompletableFuture;
-import java.util.Comparator;
-import java.time.Duration;
-import java.util.Deque;
-import java.util.stream.Stream;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.memory.MemoryGuard;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Passivates or ends the children that have been idle for too long, exceed their bean's limit, or lack memory. Thread-safe. */
 public final class UnusedChildren implements MemoryGuard.Relief {
@@ -31,8 +31,8 @@ public final class UnusedChildren implements MemoryGuard.Relief {
   /** The period of {@link #endUnused}. */
   public static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
-  /** Each early passivation takes memory and a thread until it has ended. */
-  private static final int MAX_LEAVING = 256;
+  /** Each early passivation has writes that compete with those of the calls. */
+  private static final int MAX_LEAVING = 32 * Runtime.getRuntime().availableProcessors();
 
   /** A child that was used this recently is likely to be called again at once. */
   private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -57,8 +57,17 @@ public final class UnusedChildren implements MemoryGuard.Relief {
   /** A child that has been unused since the given time. */
   private record Unused(String child, long since) {}
 
-  UnusedChildren(List<SupervisedBean> beans, ChildHost host, SegmentHost segments, Set<String> inFlight, Executor blockingExecutor) {
-    this.beans = beans; this.host = host; this.segments = segments; this.inFlight = inFlight; this.blockingExecutor = blockingExecutor;
+  UnusedChildren(
+      List<SupervisedBean> beans,
+      ChildHost host,
+      SegmentHost segments,
+      Set<String> inFlight,
+      Executor blockingExecutor) {
+    this.beans = beans;
+    this.host = host;
+    this.segments = segments;
+    this.inFlight = inFlight;
+    this.blockingExecutor = blockingExecutor;
     this.wakes = new WakeLimit(beans, host);
   }
 
@@ -71,7 +80,8 @@ public final class UnusedChildren implements MemoryGuard.Relief {
 
   /** Ends children that have been idle for too long or exceed their bean's limit; to be called periodically. */
   public void endUnused() {
-    host.idleChildren().forEach(child -> endIf(child, LiveChild::isIdleTimeoutReached, () -> {}));
+    host.idleChildren()
+        .forEach(child -> endIf(child, each -> each.idleness().isIdleTimeoutReached(), () -> {}));
     for (SupervisedBean bean : beans) {
       bean.policy()
           .onDemand()
@@ -82,8 +92,10 @@ public final class UnusedChildren implements MemoryGuard.Relief {
 
   private void endSurplus(List<LiveChild> active, int max) {
     if (active.size() > max) {
-      leastRecentlyUsed(active.stream()).limit((long) active.size() - max)
-          .forEach(unused -> host.find(unused.child()).ifPresent(child -> endIf(child, same -> isStill(unused, same), () -> {})));
+      leastRecentlyUsed(active.stream())
+          .limit((long) active.size() - max)
+          .forEach(unused -> host.find(unused.child())
+              .ifPresent(child -> endIf(child, same -> isStill(unused, same), () -> {})));
     }
   }
 
@@ -92,13 +104,20 @@ public final class UnusedChildren implements MemoryGuard.Relief {
   public synchronized boolean passivate(long bytes, boolean urgent) {
     long begun = System.nanoTime();
     if (candidates.size() < MAX_LEAVING && (urgent || begun - nextSearch >= 0)) {
-      candidates = leastRecentlyUsed(host.allRunning().filter(child -> child.bean().passivates() && !child.hasLocalWork() && !inFlight.contains(child.plan().name())))
+      candidates = leastRecentlyUsed(host.allRunning()
+              .filter(child -> child.bean().passivates()
+                  && !child.idleness().hasLocalWork()
+                  && !inFlight.contains(child.plan().name())))
           .collect(Collectors.toCollection(ArrayDeque::new));
       nextSearch = begun + (PAUSES_BETWEEN_SEARCHES + 1) * (System.nanoTime() - begun);
     }
     long missing = bytes - leaving.values().stream().mapToLong(Long::longValue).sum();
     long latest = host.timerClock().nanoTime() - (urgent ? 0 : RECENT_NANOS);
-    while (missing > 0 && leaving.size() < MAX_LEAVING && !host.isStoreRefusing() && !candidates.isEmpty() && candidates.element().since() - latest <= 0) {
+    while (missing > 0
+        && leaving.size() < MAX_LEAVING
+        && !host.isStoreRefusing()
+        && !candidates.isEmpty()
+        && candidates.element().since() - latest <= 0) {
       missing -= passivateEarly(candidates.remove());
     }
     return missing < bytes;
@@ -106,7 +125,9 @@ public final class UnusedChildren implements MemoryGuard.Relief {
 
   /** Returns the weight that will be released. */
   private long passivateEarly(Unused unused) {
-    Predicate<LiveChild> mayLeave = child -> isStill(unused, child) && !child.hasLocalWork() && child.state().flatMap(StateOperations::snapshotFailure).isEmpty();
+    Predicate<LiveChild> mayLeave = child -> isStill(unused, child)
+        && !child.idleness().hasLocalWork()
+        && child.state().flatMap(StateOperations::snapshotFailure).isEmpty();
     LiveChild child = host.find(unused.child()).filter(mayLeave).orElse(null);
     long weight = child == null ? 0 : child.weight();
     if (child != null) {
@@ -116,20 +137,28 @@ public final class UnusedChildren implements MemoryGuard.Relief {
     return weight;
   }
 
-  boolean isPassivating() { return !leaving.isEmpty(); }
+  boolean isPassivating() {
+    return !leaving.isEmpty();
+  }
 
   private Stream<Unused> leastRecentlyUsed(Stream<LiveChild> children) {
     long now = host.timerClock().nanoTime();
-    return children.flatMap(child -> unusedSince(child).stream().mapToObj(since -> new Unused(child.plan().name(), since)))
+    return children
+        .flatMap(child -> unusedSince(child).stream()
+            .mapToObj(since -> new Unused(child.plan().name(), since)))
         .sorted(Comparator.comparingLong(unused -> unused.since() - now));
   }
 
   /** A child that was woken for a delivery stays for it, or it would be woken again and again. */
   private OptionalLong unusedSince(LiveChild child) {
-    return wakes.includes(child.plan().name()) ? child.idleSince() : child.idleOrWaitingSince();
+    return wakes.includes(child.plan().name())
+        ? child.idleness().idleSince()
+        : child.idleness().idleOrWaitingSince();
   }
 
-  private boolean isStill(Unused unused, LiveChild child) { return unusedSince(child).equals(OptionalLong.of(unused.since())); }
+  private boolean isStill(Unused unused, LiveChild child) {
+    return unusedSince(child).equals(OptionalLong.of(unused.since()));
+  }
 
   /** Asynchronous, because many children may end at once. */
   private void endIf(LiveChild child, Predicate<LiveChild> unused, Runnable done) {
@@ -145,14 +174,18 @@ public final class UnusedChildren implements MemoryGuard.Relief {
                   OperationLog.LOG.debugf(failure, "child '%s' is unused, and ends later", name);
                 }
                 inFlight.remove(name);
-                child.cancelStop(); done.run();
-              }, blockingExecutor); } else { done.run(); }
+                child.cancelStop();
+                done.run();
+              },
+              blockingExecutor);
+    } else {
+      done.run();
+    }
   }
 
   private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
     String name = child.plan().name();
-    boolean passivate =
-        child.bean().passivates();
+    boolean passivate = child.bean().passivates();
     boolean losesNothing = saved || !passivate || child.life().hasNothingToRetain();
     return losesNothing && unused.test(child) // a call may have begun before the hold
         ? segments.change(name, segment -> segment.stopUnused(name, child.token(), passivate))

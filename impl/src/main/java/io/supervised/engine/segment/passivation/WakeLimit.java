@@ -1,17 +1,17 @@
 package io.supervised.engine.segment.passivation;
 
 import io.supervised.engine.child.activation.ChildHost;
-import java.util.Set;
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.activation.LiveChild;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.HashMap;
-import java.util.Map;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import io.supervised.engine.child.bean.BeanNames;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Limits, for each bean, the children that were woken for due work and have not done it yet. For the thread of the
@@ -44,12 +44,19 @@ final class WakeLimit {
     /** Whether a woken child has yet to start, or waits for a slot. */
     boolean hasQueue;
 
-    Places(int limit) { this.limit = limit; }
+    Places(int limit) {
+      this.limit = limit;
+    }
   }
 
-  WakeLimit(List<SupervisedBean> beans, ChildHost host) { this.beans = beans; this.host = host; }
+  WakeLimit(List<SupervisedBean> beans, ChildHost host) {
+    this.beans = beans;
+    this.host = host;
+  }
 
-  boolean includes(String child) { return woken.containsKey(child); }
+  boolean includes(String child) {
+    return woken.containsKey(child);
+  }
 
   /** Frees the places of the children that have done their work, or have ended. */
   void update() {
@@ -58,8 +65,8 @@ final class WakeLimit {
       LiveChild child = host.activationOf(name).orElse(null);
       if (waking.contains(name) || (child != null && !child.isRunning())) {
         places.hasQueue = true;
-      } else if (child != null && child.hasDueDelivery()) {
-        places.hasQueue |= child.idleOrWaitingSince().isPresent();
+      } else if (child != null && child.idleness().hasDueDelivery()) {
+        places.hasQueue |= child.idleness().idleOrWaitingSince().isPresent();
       } else {
         woken.remove(name);
         places.taken--;
@@ -69,21 +76,34 @@ final class WakeLimit {
 
   boolean hasPlace(String bean, boolean lacksMemory) {
     Places places = placesOf(bean);
-    return places.taken < (lacksMemory ? 1 : places.limit) || (!lacksMemory && !places.hasQueue && System.nanoTime() - places.lastWake > STALLED_NANOS);
+    return places.taken < (lacksMemory ? 1 : places.limit)
+        || (!lacksMemory
+            && !places.hasQueue
+            && System.nanoTime() - places.lastWake > STALLED_NANOS);
   }
 
   void begin(String child, String bean) {
     Places places = placesOf(bean);
     places.lastWake = System.nanoTime();
     waking.add(child);
-    if (woken.putIfAbsent(child, places) == null) { places.taken++; }
+    if (woken.putIfAbsent(child, places) == null) {
+      places.taken++;
+    }
   }
 
   /** The holder has decided on a child, which has an activation if it was woken. */
-  void decided(String child) { waking.remove(child); }
+  void decided(String child) {
+    waking.remove(child);
+  }
 
   private Places placesOf(String name) {
-    return byBean.computeIfAbsent(name, first -> new Places(beans.stream().filter(bean -> BeanNames.all(bean).contains(name)).findFirst().map(this::limitOf).orElse(MAX)));
+    return byBean.computeIfAbsent(
+        name,
+        first -> new Places(beans.stream()
+            .filter(bean -> BeanNames.all(bean).contains(name))
+            .findFirst()
+            .map(this::limitOf)
+            .orElse(MAX)));
   }
 
   /** As many children may wait for a slot as have one, so that no slot stays free. */

@@ -8,12 +8,14 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link Flows} and {@link ServiceTimes} around one queue, in simulated milliseconds. */
+@Tag("proves:overload")
 class SheddingTest {
 
   private static final long MILLI = 1_000_000;

@@ -9,10 +9,12 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("proves:overload")
 class StartLimitTest {
 
   private static final long MILLI = 1_000_000;

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.child.executor.BackgroundSlots.Lane;
 import io.supervised.engine.child.executor.BackgroundSlots.Slot;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BackgroundSlotsTest {
 
-  private final BackgroundSlots slots = new BackgroundSlots(800, Runnable::run);
+  private final Queue<Runnable> ticks = new ArrayDeque<>();
+  private final BackgroundSlots slots =
+      new BackgroundSlots(800, Runnable::run, (millis, tick) -> ticks.add(tick));
 
   @Test
   void each_slow_bean_leaves_half_of_the_free_slots() {
@@ -32,7 +37,37 @@ class BackgroundSlotsTest {
     assertThat(slots.tryAcquire(lane)).isNull();
   }
 
+  @Test
+  void a_backlog_gets_more_slots_only_while_writes_are_fast() {
+    List<Slot> granted = queue(new Lane(String.class, Integer.MAX_VALUE));
+    CompletableFuture<Void> write = new CompletableFuture<>();
+    slots.observe(write);
+    tick(100);
+    assertThat(granted).hasSizeBetween(BackgroundSlots.MIN_WINDOW, 2 * BackgroundSlots.MIN_WINDOW);
+
+    write.complete(null);
+    tick(100);
+    assertThat(granted).hasSize(400);
+
+    slots.observe(new CompletableFuture<>());
+    tick(100);
+    List.copyOf(granted).forEach(Slot::release);
+    assertThat(granted).hasSize(400 + BackgroundSlots.MIN_WINDOW);
+  }
+
+  private void tick(int times) {
+    for (int tick = 0; tick < times && !ticks.isEmpty(); tick++) {
+      ticks.remove().run();
+    }
+  }
+
   private List<Slot> request(Lane lane) {
+    List<Slot> granted = queue(lane);
+    tick(100);
+    return granted;
+  }
+
+  private List<Slot> queue(Lane lane) {
     List<Slot> granted = new ArrayList<>();
     for (int job = 0; job < 10_000; job++) {
       slots.acquire(lane, granted::add);

@@ -81,7 +81,12 @@ class StartQueueTest {
     ActivationRoom room = queue.room();
     ActivationRoom.Share share = room.new Share();
     room.limit(1, Long.MAX_VALUE);
-    List<Runnable> starts = Stream.of("first", "waiting", "called", "stopped").<Runnable>map(child -> () -> { share.resize(0); started.add(child); }).toList();
+    List<Runnable> starts = Stream.of("first", "waiting", "called", "stopped")
+        .<Runnable>map(child -> () -> {
+          share.resize(0);
+          started.add(child);
+        })
+        .toList();
     starts.forEach(start -> queue.add(start, true));
     runAll();
     queue.prefer(starts.get(2));
@@ -161,9 +166,12 @@ class StartQueueTest {
     });
     AtomicInteger begun = new AtomicInteger();
     for (int i = 0; i < count; i++) {
-      running.add(() -> {
-        begun.incrementAndGet();
-        start.run(); }, false);
+      running.add(
+          () -> {
+            begun.incrementAndGet();
+            start.run();
+          },
+          false);
     }
     await().atMost(SOON).untilAsserted(() -> assertThat(begun).hasValue(count));
   }

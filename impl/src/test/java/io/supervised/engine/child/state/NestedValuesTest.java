@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the JSON of a state that keeps encoded values as bytes. */
+@Tag("proves:workflow-access")
 class NestedValuesTest {
 
   private static final String PLACEHOLDER = "\"<serialized:encoded byte[]>\"";

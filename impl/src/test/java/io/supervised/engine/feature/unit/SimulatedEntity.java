@@ -101,7 +101,7 @@ final class SimulatedEntity {
 
   /** The record with which an absent entity has fenced is no lock. */
   boolean isAtRest() {
-    return newest.child.idleSince().isPresent()
+    return newest.child.idleness().idleSince().isPresent()
         && (Ledger.unitsOf(acknowledged.record()).isEmpty()
             || EntityRecord.of(acknowledged.record()) == EntityRecord.NONE);
   }

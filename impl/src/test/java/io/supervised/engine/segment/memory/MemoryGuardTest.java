@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.memory;
 
-import io.supervised.engine.child.executor.ActivationRoom;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.engine.segment.memory.HeapGauge.Level;
 import io.supervised.engine.segment.memory.MemoryGuard.Scope;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,8 @@ class MemoryGuardTest {
   private static final HeapReading A_TENTH_FREE = new HeapReading(900, 1000, 100, 1000, 9, 0);
 
   private long entries;
-  private final MemoryGuard guard = new MemoryGuard("a", 85, new ActivationRoom(), (bytes, urgent) -> false, () -> false, () -> entries, () -> 0);
+  private final MemoryGuard guard = new MemoryGuard(
+      "a", 85, new ActivationRoom(), (bytes, urgent) -> false, () -> false, () -> entries, () -> 0);
 
   private Scope scope(Level level, long entryBytes) {
     entries = entryBytes;

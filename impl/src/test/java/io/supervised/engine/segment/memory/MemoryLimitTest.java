@@ -39,6 +39,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** A node without a store and with 96 MB of heap, beside a large one. */
 @ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 @Tag("processes")
+@Tag("proves:heap")
 class MemoryLimitTest {
 
   @TempDir

@@ -23,7 +23,8 @@ class DueTimesTest {
     Map<String, Due> passivated = new HashMap<>();
     IntStream.range(0, 5 * DueTimes.CAPACITY)
         .forEach(number -> passivated.put(
-            "c" + number, new Due(Instant.ofEpochSecond(random.nextInt(seconds)), "c" + number, "")));
+            "c" + number,
+            new Due(Instant.ofEpochSecond(random.nextInt(seconds)), "c" + number, "")));
     DueTimes times = new DueTimes();
     passivated.values().forEach(times::add);
 

@@ -1,0 +1,95 @@
+package io.supervised.engine.segment.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.engine.child.executor.ActivationRoom;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The limit is 800 MB, so the target is 560 MB, and a margin 50 MB. */
+@Tag("proves:heap")
+class ActivationBudgetTest {
+
+  private final ActivationRoom room = new ActivationRoom();
+  private final ActivationRoom.Share children = room.new Share();
+  private final ActivationBudget budget = new ActivationBudget(80, room);
+  private long collections;
+  private long now;
+
+  private void activate(int megabytes) {
+    children.resize((megabytes << 20) / ActivationRoom.COPIES_OF_STATE);
+  }
+
+  private boolean read(long megabytes) {
+    long max = 1_000L << 20;
+    return budget.measure(
+        new HeapReading(megabytes << 20, max, max - (megabytes << 20), max, collections, 0), now);
+  }
+
+  private boolean collect(long megabytes) {
+    collections++;
+    return read(megabytes);
+  }
+
+  private long surplus() {
+    return Math.round(budget.surplus(false) / (double) (1 << 20));
+  }
+
+  @BeforeEach
+  void start() {
+    read(40);
+  }
+
+  @Test
+  void the_estimate_covers_the_time_between_collections() {
+    activate(700);
+    read(990);
+    assertThat(surplus()).isEqualTo(180);
+  }
+
+  @Test
+  void a_heap_with_room_overrules_the_estimate() {
+    activate(700);
+    read(300);
+    assertThat(surplus()).isNegative();
+  }
+
+  @Test
+  void the_garbage_of_passivated_children_causes_no_further_passivation() {
+    activate(500);
+    collect(620);
+    assertThat(surplus()).isEqualTo(60);
+    activate(440);
+    collect(620);
+    assertThat(surplus()).isZero();
+  }
+
+  @Test
+  void a_few_children_stay_beside_a_large_application_until_it_exceeds_the_limit() {
+    activate(40);
+    assertThat(collect(790)).isFalse();
+    assertThat(surplus()).isNegative();
+    assertThat(collect(810)).isTrue();
+    assertThat(collect(810)).isFalse();
+    assertThat(surplus()).isEqualTo(40);
+    now += TimeUnit.MINUTES.toNanos(2);
+    read(810);
+    assertThat(surplus()).isNegative();
+  }
+
+  @Test
+  void starts_wait_for_good_only_while_the_node_refuses_children() {
+    activate(300);
+    collect(900);
+    IntStream.range(0, 1_000).forEach(check -> budget.limitStarts(true, false));
+    assertThat(room.admits(true)).isFalse();
+    budget.limitStarts(false, false);
+    assertThat(List.of(room.admits(true), room.admits(false))).containsExactly(true, false);
+    IntStream.range(0, 1_000).forEach(check -> budget.limitStarts(false, false));
+    assertThat(room.admits(false)).isTrue();
+  }
+}
