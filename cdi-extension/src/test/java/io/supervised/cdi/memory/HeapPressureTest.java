@@ -77,6 +77,7 @@ class HeapPressureTest {
   @ParameterizedTest
   @CsvSource({
     "states, Serial",
+    "growth, G1",
     "caches, G1",
     "caches, Serial",
     "tasks, G1",
@@ -133,6 +134,10 @@ class HeapPressureTest {
         forEach(documents, DOCUMENTS, each -> each.write(SIZE));
         forEach(documents, DOCUMENTS, each -> assertThat(each.size()).isEqualTo(SIZE));
         assertThat(documents.get("with task").size()).as("its cache").isOne();
+      }
+      case "growth" -> {
+        forEach(documents, 4 * DOCUMENTS, each -> each.write(1));
+        forEach(documents, DOCUMENTS / 3, each -> each.write(3 * SIZE));
       }
       case "caches" -> forEach(documents, 2 * DOCUMENTS, each -> each.fillCache(SIZE));
       case "tasks" -> assertRefusal(node, each -> each.writeAndSchedule(SIZE / 10));

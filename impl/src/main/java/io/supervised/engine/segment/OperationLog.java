@@ -245,12 +245,19 @@ public interface OperationLog extends BasicLogger {
       id = 3330,
       value =
           "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so %s refuses new children."
-              + " Terminate children, raise -Xmx or supervised.memory.limit, or provide a working store so that passivated children leave the heap")
+              + " Terminate children, or raise -Xmx or supervised.memory.limit. Passivated children leave the heap only with a working store")
   String low(String node, long usedMegabytes, long maxMegabytes, String scope);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 3331, value = "Node '%s' accepts new children again")
   void recovered(String node);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 3332,
+      value =
+          "Node '%s' passivates children early, with %d of %d MB of heap in use. Raise -Xmx if their calls become slow")
+  void passivatingEarly(String node, long usedMegabytes, long maxMegabytes);
 
   @Message(
       id = 2100,

@@ -13,6 +13,9 @@ final class ActivationBudget {
   /** Passivation aims at this share of the limit. The rest is for calls, failovers and errors of the estimate. */
   private static final double TARGET = 0.7;
 
+  /** Children that take less than this share of the limit are not the cause, and stay for as long as they fit. */
+  private static final double MODEST = 0.25;
+
   /** The limit in margins. Starts may exceed the budget by one margin, or by two if they have a caller. */
   private static final int MARGINS_PER_LIMIT = 16;
 
@@ -59,8 +62,10 @@ final class ActivationBudget {
     collectedAt = now;
     boolean hadRoom = budget > 0;
     boolean exceeded = before != null && heap.oldUsed() > limit;
+    long others = heap.oldUsed() - peak;
+    long modest = Math.min((long) (MODEST * limit), limit - margin - others);
     // Below the limit, the children keep a margin, however much other applications take.
-    budget = exceeded ? 0 : Math.max(margin, peak + target - heap.oldUsed());
+    budget = exceeded ? 0 : Math.max(margin, Math.max(modest, target - others));
     return exceeded && (full || hadRoom);
   }
 

@@ -9,6 +9,7 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ public final class MemoryGuard {
 
   /** Entries count as growing once their increase exceeds one part in this many of the free heap. */
   private static final int GROWTH_DIVISOR = 32;
+
+  private static final long NANOS_BETWEEN_NOTICES = TimeUnit.HOURS.toNanos(1);
 
   private static final int PAUSES_BETWEEN_SCANS = 10;
 
@@ -54,6 +57,7 @@ public final class MemoryGuard {
   private final LongSupplier entryBytes;
   private final LongSupplier clock;
   private @Nullable Shortage shortage;
+  private long nextNotice;
   private Scope scope = Scope.NONE;
   private volatile boolean hasSurplus;
   private volatile boolean exhausted;
@@ -83,6 +87,7 @@ public final class MemoryGuard {
     this.evicts = evicts;
     this.entryBytes = entryBytes;
     this.clock = clock;
+    this.nextNotice = clock.getAsLong();
   }
 
   /** May block. */
@@ -111,6 +116,11 @@ public final class MemoryGuard {
     exhausted = budget.isExhausted(refusing);
     boolean passivating = hasSurplus && relief.passivate(surplus, urgent || exhausted);
     budget.limitStarts(local.isPresent(), passivating);
+    if (passivating && clock.getAsLong() - nextNotice >= 0) {
+      nextNotice = clock.getAsLong() + NANOS_BETWEEN_NOTICES;
+      OperationLog.LOG.passivatingEarly(
+          node, (heap.heapMax() - heap.heapFree()) >> 20, heap.heapMax() >> 20);
+    }
     return passivating && exhausted && evicts.getAsBoolean();
   }
 

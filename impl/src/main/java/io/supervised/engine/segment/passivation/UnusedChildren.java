@@ -37,6 +37,9 @@ public final class UnusedChildren implements MemoryGuard.Relief {
   /** A child that was used this recently is likely to be called again at once. */
   private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** In an urgent case, children that differ by this much leave by size, because small ones free too little in time. */
+  private static final int SIZE_CLASS_BYTES = 128 << 10;
+
   /** A search for candidates reads all children, so it is followed by a pause of this many times its duration. */
   private static final int PAUSES_BETWEEN_SEARCHES = 10;
 
@@ -55,7 +58,7 @@ public final class UnusedChildren implements MemoryGuard.Relief {
   private long nextSearch = System.nanoTime();
 
   /** A child that has been unused since the given time. */
-  private record Unused(String child, long since) {}
+  private record Unused(String child, long since, long sizeClass) {}
 
   UnusedChildren(
       List<SupervisedBean> beans,
@@ -103,11 +106,13 @@ public final class UnusedChildren implements MemoryGuard.Relief {
   @Override
   public synchronized boolean passivate(long bytes, boolean urgent) {
     long begun = System.nanoTime();
-    if (candidates.size() < MAX_LEAVING && (urgent || begun - nextSearch >= 0)) {
+    boolean few = candidates.size() < MAX_LEAVING;
+    if (begun - nextSearch >= 0 ? (few || urgent) : (few && urgent)) {
       candidates = leastRecentlyUsed(host.allRunning()
               .filter(child -> child.bean().passivates()
                   && !child.idleness().hasLocalWork()
                   && !inFlight.contains(child.plan().name())))
+          .sorted(Comparator.comparingLong(unused -> urgent ? -unused.sizeClass() : 0))
           .collect(Collectors.toCollection(ArrayDeque::new));
       nextSearch = begun + (PAUSES_BETWEEN_SEARCHES + 1) * (System.nanoTime() - begun);
     }
@@ -145,7 +150,8 @@ public final class UnusedChildren implements MemoryGuard.Relief {
     long now = host.timerClock().nanoTime();
     return children
         .flatMap(child -> unusedSince(child).stream()
-            .mapToObj(since -> new Unused(child.plan().name(), since)))
+            .mapToObj(
+                since -> new Unused(child.plan().name(), since, child.weight() / SIZE_CLASS_BYTES)))
         .sorted(Comparator.comparingLong(unused -> unused.since() - now));
   }
 

@@ -69,6 +69,13 @@ class ActivationBudgetTest {
   }
 
   @Test
+  void a_modest_working_set_stays_while_another_application_exceeds_the_target() {
+    activate(150);
+    collect(720);
+    assertThat(surplus()).isNegative();
+  }
+
+  @Test
   void a_few_children_stay_beside_a_large_application_until_it_exceeds_the_limit() {
     activate(40);
     assertThat(collect(790)).isFalse();
