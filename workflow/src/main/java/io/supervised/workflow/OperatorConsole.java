@@ -50,8 +50,6 @@ record OperatorConsole(RunAccess run, boolean lacksReminder, Runnable beforeCanc
 
   void perform(String action) {
     RunCommand command = RunCommand.valueOf(action.toUpperCase(Locale.ROOT));
-    run.post(
-        command,
-        command == RunCommand.CANCEL ? journal -> beforeCancellation.run() : journal -> {});
+    run.post(command, journal -> {}, command == RunCommand.CANCEL ? beforeCancellation : () -> {});
   }
 }

@@ -2,6 +2,8 @@ package io.supervised.workflow;
 
 import io.supervised.Entities;
 import io.supervised.NoSuchChildException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.workflow.Protocol.RunCommand;
 import io.supervised.workflow.Protocol.RunRequest;
 import io.supervised.workflow.Protocol.SentSignal;
@@ -35,8 +37,8 @@ record RunAccess(Entities<?> runs, Entities<WorkflowInbox> inboxes, String id) {
     return runs.child(id).name();
   }
 
-  /** The announcement runs first, unless the request is refused or has already taken effect. */
-  void post(RunRequest request, Consumer<Journal> announcement) {
+  /** Neither the check nor the announcement runs if the request is refused or has already taken effect. */
+  void post(RunRequest request, Consumer<Journal> check, Runnable announcement) {
     Journal journal = require().journal();
     if (request instanceof SentSignal signal
         ? signal.isAmong(journal.signals)
@@ -47,7 +49,29 @@ record RunAccess(Entities<?> runs, Entities<WorkflowInbox> inboxes, String id) {
     } else if (request instanceof SentSignal && journal.signals.size() >= Steps.MAX_OPERATIONS) {
       throw Messages.tooManySignals(name());
     }
-    announcement.accept(journal);
-    inboxes.get(journal.run).post(name(), request);
+    check.accept(journal);
+    Operation pending = journal.pending();
+    // A unit holds the announcement up, so the run reads its inbox after each unit.
+    boolean atUnit = pending != null && pending.kind == History.Kind.UNIT;
+    if (!atUnit) {
+      announcement.run();
+    }
+    enqueue(journal, request);
+    if (atUnit && request == RunCommand.CANCEL) {
+      announcement.run(); // the unit may not have begun, or may be over
+    }
+  }
+
+  private void enqueue(Journal journal, RunRequest request) {
+    try {
+      inboxes.get(journal.run).post(name(), request);
+    } catch (SupervisedException refused) {
+      if (request instanceof SentSignal signal && FailureReason.TOO_LARGE.hasCaused(refused)) {
+        IllegalStateException full = Messages.noRoomForSignal(name(), signal.name());
+        full.initCause(refused);
+        throw full;
+      }
+      throw refused;
+    }
   }
 }

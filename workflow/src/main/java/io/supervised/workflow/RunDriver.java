@@ -68,7 +68,7 @@ final class RunDriver {
   private final ChildActivation activation;
   private final Values values;
 
-  /** Whether an earlier activation may have been told of a cancellation. */
+  /** Whether an earlier activation may have been told of a cancellation, or a unit may have held that news up. */
   private boolean inboxUnread = true;
 
   private volatile boolean cancellationExpected;
@@ -143,6 +143,7 @@ final class RunDriver {
       clearDoubt(journal);
     }
     if (attempted && inUnit) {
+      inboxUnread = true;
       replay.ending = null; // whoever sees the end must also see the unit at its entities
     }
     conclude(journal, replay);
@@ -165,6 +166,7 @@ final class RunDriver {
   }
 
   void rolledBack(Journal journal, boolean inUnit, Throwable cause) {
+    inboxUnread |= inUnit;
     FailureReason reason = FailureReason.of(cause);
     Operation step = journal.pending();
     if (cause instanceof StuckException fault) {

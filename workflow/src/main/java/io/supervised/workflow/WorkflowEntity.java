@@ -164,7 +164,7 @@ public abstract class WorkflowEntity<I extends @Nullable Object, R extends @Null
   }
 
   /**
-   * Precedes each request, so that the node checks the roles of its sender.
+   * Accompanies each cancellation. Unless a unit is pending, it precedes every request and checks its roles again.
    *
    * @param cancellation whether the request is one
    */

@@ -1,6 +1,7 @@
 package io.supervised.workflow;
 
 import io.supervised.CallCycleException;
+import io.supervised.CallDeniedException;
 import io.supervised.Entities;
 import io.supervised.workflow.Protocol.RunCommand;
 import io.supervised.workflow.Protocol.RunOutcome;
@@ -85,7 +86,8 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
 
   /**
    * Asks the run to stop after its running step, and to compensate. Returns once the request is replicated. It has no
-   * effect on a run that already compensates, that an earlier signal ends, or that ends during this call.
+   * effect on a run that already compensates, that an earlier signal ends, or that ends during this call. It waits for
+   * a running {@linkplain Steps#unit unit}.
    *
    * @throws RunNotActiveException if the run does not exist, or has ended in another way
    */
@@ -104,23 +106,27 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
 
   private void post(RunRequest request) {
     roleCheck.run();
-    access.post(request, journal -> {
-      if (request instanceof SentSignal signal && !journal.hasRoomFor(signal, values.codec())) {
-        throw Messages.noRoomForSignal(access.name(), signal.name());
-      }
-      try {
-        runs.get(id).announceRunRequest(request == RunCommand.CANCEL);
-      } catch (CallCycleException fromOwnStep) {
-        // A step of the run itself needs no check of its roles, but the next step must see the
-        // cancellation.
-        if (request == RunCommand.CANCEL) {
-          runs.child(id)
-              .runAsync(run -> run.announceRunRequest(true))
-              .toCompletableFuture()
-              .join();
-        }
-      }
-    });
+    access.post(
+        request,
+        journal -> {
+          if (request instanceof SentSignal signal && !journal.hasRoomFor(signal, values.codec())) {
+            throw Messages.noRoomForSignal(access.name(), signal.name());
+          }
+        },
+        () -> {
+          try {
+            runs.get(id).announceRunRequest(request == RunCommand.CANCEL);
+          } catch (CallCycleException fromOwnStep) {
+            // A step of the run itself needs no check of its roles, but the next step must see the
+            // cancellation.
+            if (request == RunCommand.CANCEL) {
+              runs.child(id)
+                  .runAsync(run -> run.announceRunRequest(true))
+                  .toCompletableFuture()
+                  .join();
+            }
+          }
+        });
   }
 
   /** {@return the committed progress; empty if the run does not exist} It does not activate the run. */
@@ -150,6 +156,11 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
    */
   @SuppressWarnings("NullAway") // the condition excludes null
   public CompletionStage<R> result(Duration timeout) {
+    try {
+      roleCheck.run();
+    } catch (CallDeniedException denied) {
+      return CompletableFuture.failedFuture(denied);
+    }
     CompletableFuture<RunOutcome> wait = runs.child(id)
         .<RunOutcome>await(run -> run.runOutcome(), Objects::nonNull, timeout)
         .toCompletableFuture();

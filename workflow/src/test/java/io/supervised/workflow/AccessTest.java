@@ -124,6 +124,7 @@ class AccessTest extends ScriptedRuns {
         .allSatisfy(each -> assertThatThrownBy(each).isInstanceOf(CallDeniedException.class));
 
     assertDenied.run();
+    assertThatThrownBy(() -> resultOf(payout)).hasCauseInstanceOf(CallDeniedException.class);
     caller.runAs("ada", Set.of("finance"), () -> {
       assertThat(payout.start("")).isTrue();
       payout.signal(GO, "key", "paid");

@@ -157,10 +157,13 @@ class ReleasedRunsTest {
         .require();
     History history = stored.history();
     History.Entry last = history.operations().get(history.operations().size() - 1);
+    // The mail of a cancellation may precede the step, and leaves a mark among the signals.
+    boolean signalled =
+        !stored.journal().signals.stream().allMatch(Protocol.SentSignal.CANCELLATION::equals);
     return history.status() + " " + last.name() + " " + last.state()
         + (last.attempts() > 0 ? " attempted" : "")
         + (last.time().isBefore(history.started().plus(ReleasedOrder.WAIT)) ? "" : " waiting")
-        + (stored.journal().signals.isEmpty() ? "" : " signalled");
+        + (signalled ? " signalled" : "");
   }
 
   private static String storedProgressOf(Situation situation) {
