@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a requested cancellation does in one replay of {@code run}. It is thrown in place of each forward
- * operation that has not ended, and never in place of a clean-up. The code after a finished step therefore still
- * registers its compensation.
+ * operation that has not ended, so the code after a finished step still registers its compensation. It replaces a
+ * clean-up only if a bug has already {@linkplain Operation#unwound run a later one}.
  */
 final class Cancellation {
 
@@ -54,6 +54,8 @@ final class Cancellation {
   boolean replaces(@Nullable Operation recorded, boolean cleanUp, @Nullable String signal) {
     if (!journal.isCancelling()) {
       return false;
+    } else if (recorded == null && cursor.firstUnwound() != null) {
+      return true; // the exception has run the clean-ups that were due
     } else if (journal.cancelledAt != null) {
       // The recorded position binds, even where an earlier release has put it at a clean-up.
       return (recorded == null || recorded.state == State.CANCELLED) && !(raised && cleanUp);
@@ -92,6 +94,7 @@ final class Cancellation {
       return false;
     } else if (raised
         || journal.cancelledAt != null
+        || cursor.firstUnwound() != null
         || !(thrown == null || thrown instanceof WorkflowFailure)) {
       return true;
     }
@@ -102,14 +105,24 @@ final class Cancellation {
         .isEmpty();
   }
 
-  /** The failure of a clean-up, among what the method has thrown. It does not count if the run has got past it. */
+  /** The failure of a clean-up, among what the method has thrown. */
   Optional<Throwable> failedCleanUp(@Nullable Throwable thrown) {
-    boolean passed = journal.ending != null
-        || (journal.cancelledAt != null && !raised)
-        || cursor.firstMissed(JournalCursor.ALL) != null;
-    return thrown == null || !journal.isCancelling() || passed
+    return thrown == null || !dependsOnCleanUp()
         ? Optional.empty()
         : withSuppressed(thrown).filter(this::isOfCleanUp).findFirst();
+  }
+
+  /** Whether a handler in the forward code would take the failure of that step, and so hide a missing clean-up. */
+  boolean wouldLoseFailureOf(Operation step) {
+    return step.isCleanUp() && dependsOnCleanUp() && Place.isFailureCaughtOutsideCleanUp();
+  }
+
+  /** The failure of a clean-up does not count if the run has got past it. */
+  private boolean dependsOnCleanUp() {
+    return journal.isCancelling()
+        && journal.ending == null
+        && (journal.cancelledAt == null || raised)
+        && cursor.firstMissed(JournalCursor.ALL) == null;
   }
 
   /** A wrapper may hide the cancellation, and with it the exceptions of resources. */

@@ -163,19 +163,21 @@ final class Journal {
     operations.add(step);
     step.state = State.PENDING;
     step.premature = false;
+    step.unwound = false;
     if (cancelledAt != null && at < cancelledAt) {
       cancelledAt--;
     }
   }
 
   /** Marks the clean-ups that an exception may have passed on its way out of the code. */
-  void markPrematureCleanUps() {
+  void markPrematureCleanUps(boolean unwound) {
     for (int at = operations.size() - 1; at >= 0; at--) {
       Operation operation = operations.get(at);
       if (!operation.isCleanUp()) {
         return;
       }
       operation.premature = operation.state != State.PENDING;
+      operation.unwound |= unwound && operation.premature;
     }
   }
 

@@ -43,6 +43,16 @@ final class JournalCursor {
     return at < recorded.size() ? recorded.get(at) : null;
   }
 
+  /** The first unvisited operation that is {@linkplain Operation#unwound unwound}. */
+  @Nullable
+  Operation firstUnwound() {
+    int at = visited.nextClearBit(0);
+    while (at < recorded.size() && !recorded.get(at).unwound) {
+      at = visited.nextClearBit(at + 1);
+    }
+    return at < recorded.size() ? recorded.get(at) : null;
+  }
+
   /** The first unvisited operation among the first {@code limit} that is not premature. */
   @Nullable
   Operation firstMissed(int limit) {

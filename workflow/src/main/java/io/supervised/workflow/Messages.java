@@ -99,7 +99,7 @@ final class Messages {
     return new StuckException(
         "SUPV08741: The code reaches " + reached
             + ", but an exception has already run the later clean-up " + cleanUp
-            + ". Cancel the run. To continue it nevertheless, call removed() for that clean-up before this step",
+            + ". Cancel the run. To continue it nevertheless, call removed() for that clean-up before this point",
         true,
         null);
   }
@@ -245,8 +245,8 @@ final class Messages {
 
   static void logUnknownCleanUps(Class<?> type) {
     warnOnce(
-        "SUPV08744: Cannot read " + type.getName()
-            + ", so a cancellation can skip a step in its finally blocks. Make its class file available as a resource, or use onFailure");
+        "SUPV08744: Cannot tell the clean-ups of " + type.getName()
+            + ", so a cancellation can skip a step in its finally blocks. Make its class file available as a resource and give each statement its own line, or use onFailure");
   }
 
   static void logSignalDropped(String run, String signal) {

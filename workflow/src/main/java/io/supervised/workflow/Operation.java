@@ -29,6 +29,9 @@ final class Operation {
   /** Whether it may have run only because of the exception at which the run got stuck. Corrected code reaches it later or never. */
   boolean premature;
 
+  /** Whether it is premature because of a bug outside the clean-ups, so that none before it is missing. */
+  boolean unwound;
+
   /** Whether {@link Steps#run} has attempted it, so that it has no value for {@link Steps#call}. */
   boolean withoutResult;
 

@@ -1,14 +1,16 @@
 package io.supervised.workflow;
 
 import io.supervised.engine.base.stub.CleanUpCode;
+import io.supervised.engine.base.stub.CleanUpCode.Caught;
+import io.supervised.engine.base.stub.CleanUpCode.Point;
 import io.supervised.engine.base.stub.CleanUpCode.Verdict;
 import java.io.IOException;
 import java.lang.StackWalker.StackFrame;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Where in a workflow's code something happens. All methods from {@code run} to that point count. */
 enum Place {
@@ -34,23 +36,70 @@ enum Place {
     }
   };
 
+  /** A frame in a class that has exception handlers. */
+  private record Site(CleanUpCode code, Point point) {
+    Verdict verdict() {
+      return code.at(point);
+    }
+  }
+
   /** The place from which this thread has called the replay. */
   static Place ofCaller() {
-    List<StackFrame> callers = STACK.walk(frames -> frames
-        .dropWhile(frame -> LIBRARY.contains(frame.getDeclaringClass()))
-        .takeWhile(frame -> frame.getDeclaringClass() != Replay.class)
-        .filter(frame -> frame.getDeclaringClass().getClassLoader() != null)
-        .toList());
-    Place place = of(callers.stream()
-        .flatMap(
-            frame -> CODE.get(frame.getDeclaringClass()).map(code -> code.at(frame)).stream()));
-    if (place == FORWARD
-        && !callers.isEmpty()
-        && CODE.get(callers.get(0).getDeclaringClass()).isEmpty()) {
-      Messages.logUnknownCleanUps(callers.get(0).getDeclaringClass());
+    List<StackFrame> callers = callers();
+    Place place = of(sitesOf(callers));
+    Class<?> caller = callers.stream()
+        .<Class<?>>map(StackFrame::getDeclaringClass)
+        .filter(type -> type.getClassLoader() != null)
+        .findFirst()
+        .orElse(null);
+    if (caller != null
+        && (place == UNKNOWN || (place == FORWARD && CODE.get(caller).isEmpty()))) {
+      Messages.logUnknownCleanUps(caller);
       return UNKNOWN;
     }
     return place;
+  }
+
+  /** Whether the first handler of a step's failure on this thread is outside every clean-up. */
+  static boolean isFailureCaughtOutsideCleanUp() {
+    List<Site> sites = sitesOf(callers());
+    for (int at = 0; at < sites.size(); at++) {
+      Caught caught = sites.get(at).code.caughtAt(sites.get(at).point, WorkflowFailure.class);
+      if (caught != Caught.NOWHERE) {
+        return caught == Caught.OUTSIDE_CLEAN_UP
+            && of(sites.subList(at + 1, sites.size())) == FORWARD;
+      }
+    }
+    return false;
+  }
+
+  private static List<StackFrame> callers() {
+    return STACK.walk(frames -> frames
+        .dropWhile(frame -> LIBRARY.contains(frame.getDeclaringClass()))
+        .takeWhile(frame -> frame.getDeclaringClass() != Replay.class)
+        .toList());
+  }
+
+  private static List<Site> sitesOf(List<StackFrame> frames) {
+    List<Site> sites = new ArrayList<>();
+    for (int at = 0; at < frames.size(); at++) {
+      StackFrame frame = frames.get(at);
+      CleanUpCode code = codeOf(frame.getDeclaringClass()).orElse(null);
+      if (code != null) { // the line of a frame is costly
+        String callee = at == 0
+            ? ""
+            : calleeOf(frames.get(at - 1).getClassName(), frames.get(at - 1).getMethodName());
+        sites.add(new Site(
+            code,
+            new Point(
+                frame.getMethodName(), frame.getLineNumber(), frame.getByteCodeIndex(), callee)));
+      }
+    }
+    return sites;
+  }
+
+  private static String calleeOf(String type, String method) {
+    return method.equals("<init>") ? type : method;
   }
 
   /** The place at which an exception was created, which is also unknown if it has no stack trace. */
@@ -59,23 +108,39 @@ enum Place {
     if (trace.length == 0) {
       return UNKNOWN;
     }
-    return of(Stream.of(trace)
-        .takeWhile(frame -> !frame.getClassName().equals(RunDriver.class.getName()))
-        .flatMap(frame -> codeOf(frame, workflow).map(code -> code.at(frame)).stream()));
+    List<Site> sites = new ArrayList<>();
+    String callee = thrown.getClass().getName();
+    for (StackTraceElement frame : trace) {
+      if (frame.getClassName().equals(RunDriver.class.getName())) {
+        break;
+      }
+      Point point = new Point(frame.getMethodName(), frame.getLineNumber(), -1, callee);
+      codeOf(frame, workflow).ifPresent(code -> sites.add(new Site(code, point)));
+      callee = calleeOf(frame.getClassName(), frame.getMethodName());
+    }
+    return of(sites);
   }
 
-  private static Place of(Stream<Verdict> frames) {
-    return switch (frames.max(Comparator.naturalOrder()).orElse(Verdict.NO)) {
+  private static Place of(List<Site> sites) {
+    return switch (sites.stream()
+        .map(Site::verdict)
+        .max(Comparator.naturalOrder())
+        .orElse(Verdict.NO)) {
       case NO -> FORWARD;
       case MAYBE -> UNKNOWN;
       case YES -> CLEAN_UP;
     };
   }
 
+  private static Optional<CleanUpCode> codeOf(Class<?> type) {
+    return type.getClassLoader() == null
+        ? Optional.empty()
+        : CODE.get(type).filter(CleanUpCode::hasHandlers);
+  }
+
   private static Optional<CleanUpCode> codeOf(StackTraceElement frame, Class<?> workflow) {
     try {
-      Class<?> type = Class.forName(frame.getClassName(), false, workflow.getClassLoader());
-      return type.getClassLoader() == null ? Optional.empty() : CODE.get(type);
+      return codeOf(Class.forName(frame.getClassName(), false, workflow.getClassLoader()));
     } catch (ClassNotFoundException ofContainer) {
       return Optional.empty();
     }

@@ -54,6 +54,10 @@ final class Replay implements Steps {
   private final Deque<Runnable> compensations = new ArrayDeque<>();
   private volatile @Nullable Thread thread = Thread.currentThread();
   private @Nullable Operation running;
+
+  /** The last failed step, unless the code has gone on with a forward step or a compensation. */
+  private @Nullable Operation lastFailed;
+
   private boolean suspended;
   private boolean compensating;
 
@@ -120,10 +124,12 @@ final class Replay implements Steps {
         values.checkCast(thrown);
         boolean mismatch = cursor.firstMissed(ALL) != null;
         if (!mismatch) {
-          journal.markPrematureCleanUps();
+          journal.markPrematureCleanUps(
+              Place.of(thrown, captures.workflowClass()) != Place.CLEAN_UP);
         }
         throw stop(Messages.unexpected(thrown, mismatch));
       } else {
+        requireNotCleanedUp("its end", cursor.firstUnwound());
         result = values.store("the run", result, false);
         end(WorkflowStatus.COMPLETED);
       }
@@ -168,10 +174,17 @@ final class Replay implements Steps {
     if (cursor.firstMissed(ALL) == null) {
       journal
           .failedStepOf(thrown)
+          .or(() -> stepReplacedBy(thrown))
           .filter(step -> !settled.contains(step.name))
-          .ifPresentOrElse(journal::reopen, journal::markPrematureCleanUps);
+          .ifPresentOrElse(journal::reopen, () -> journal.markPrematureCleanUps(false));
     }
     return stop(Messages.cleanUpFailed(thrown));
+  }
+
+  /** The step whose failure a handler has exchanged for another, which cannot name its cause. */
+  private Optional<Operation> stepReplacedBy(Throwable thrown) {
+    return Optional.ofNullable(lastFailed)
+        .filter(step -> thrown instanceof WorkflowFailure && (compensating || step.isCleanUp()));
   }
 
   private void end(WorkflowStatus outcome) {
@@ -230,7 +243,12 @@ final class Replay implements Steps {
     }
     checkChanges(step, body);
     if (step.state == State.FAILED) {
-      throw new WorkflowFailure(requireNonNull(step.failure));
+      WorkflowFailure failure = new WorkflowFailure(requireNonNull(step.failure));
+      if (!compensating && cancellation.wouldLoseFailureOf(step)) {
+        throw stopAtCleanUp(failure, Set.of());
+      }
+      lastFailed = step;
+      throw failure;
     }
     return (T) values.load(
         step,
@@ -400,13 +418,17 @@ final class Replay implements Steps {
       found.cleanUp = cleanUp;
       names.add(name);
     }
+    if (!cleanUp) {
+      lastFailed = null;
+    }
     if (!compensating && cancellation.replaces(found, cleanUp, signal)) {
       throw cancellation.raise();
     } else if (found == null || found.state == State.PENDING) {
       requireVisited(Operation.label(kind, name), ALL);
-      Operation premature = cursor.firstUnvisited();
-      if (premature != null && !cleanUp && !compensating) {
-        throw stop(Messages.cleanedUp(Operation.label(kind, name), premature));
+      if (!compensating && !cleanUp) {
+        requireNotCleanedUp(Operation.label(kind, name), cursor.firstUnvisited());
+      } else if (!compensating && found == null) {
+        requireNotCleanedUp(Operation.label(kind, name), cursor.firstUnwound());
       }
     }
     if (found == null) {
@@ -438,6 +460,12 @@ final class Replay implements Steps {
     Operation skipped = cursor.firstMissed(limit);
     if (skipped != null) {
       throw stop(Messages.mismatch(reached, skipped));
+    }
+  }
+
+  private void requireNotCleanedUp(String reached, @Nullable Operation premature) {
+    if (premature != null) {
+      throw stop(Messages.cleanedUp(reached, premature));
     }
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -134,6 +135,144 @@ class CancellationTest extends ScriptedRuns {
     deploy(printing(steps -> steps.removed("delete")));
     run.resume();
     assertEnded(COMPLETED, "delete", "print");
+  }
+
+  private void release(Steps steps, AtomicBoolean down) {
+    steps.run("release", Retry.NEVER, key -> {
+      if (down.getAndSet(false)) {
+        throw new IOException("down");
+      }
+      effects.add("release");
+    });
+  }
+
+  @Test
+  void a_handler_outside_a_clean_up_does_not_hide_its_failure() {
+    List<Consumer<Steps>> handlers =
+        List.of(steps -> {}, steps -> effect(steps, "notify"), steps -> {
+          throw new WorkflowFailure("order failed");
+        });
+    for (Consumer<Steps> handler : handlers) {
+      for (boolean lastStep : List.of(false, true)) {
+        AtomicBoolean down = new AtomicBoolean(true);
+        play(steps -> {
+          try {
+            try {
+              cancelInStep(steps);
+              if (!lastStep) {
+                effect(steps, "ship");
+              }
+            } finally {
+              release(steps, down);
+            }
+          } catch (WorkflowFailure failure) {
+            handler.accept(steps);
+          }
+        });
+        assertStuck("SUPV08713", "down");
+        run.resume();
+        assertEnded(CANCELLED, "release");
+      }
+    }
+  }
+
+  private void playFailingRelease(Consumer<Steps> handler) {
+    AtomicBoolean down = new AtomicBoolean(true);
+    play(steps -> {
+      try {
+        cancelInStep(steps);
+      } finally {
+        try {
+          release(steps, down);
+        } catch (WorkflowFailure failure) {
+          handler.accept(steps);
+        }
+      }
+    });
+  }
+
+  @Test
+  void a_handler_within_a_clean_up_settles_its_failure_unless_it_throws_another() {
+    playFailingRelease(steps -> effect(steps, "alert"));
+    assertEnded(CANCELLED, "alert");
+
+    playFailingRelease(steps -> {
+      throw new WorkflowFailure("not released");
+    });
+    assertStuck("SUPV08713", "not released");
+    run.resume();
+    assertEnded(CANCELLED, "release");
+  }
+
+  private static boolean failIf(AtomicBoolean bug) {
+    if (bug.get()) {
+      throw new ArithmeticException("a bug");
+    }
+    return true;
+  }
+
+  @Test
+  @SuppressWarnings("try") // the resource is only closed
+  void a_bug_on_the_line_of_a_clean_up_does_not_prevent_the_cancellation() {
+    AtomicBoolean bug = new AtomicBoolean(true);
+    play(steps -> {
+      steps.onFailure(() -> effect(steps, "refund"));
+      // The compiler attributes close() to the line of the try.
+      try (var unused = Stream.of(failIf(bug))) {
+        effect(steps, "ship");
+      }
+    });
+    assertStuck("SUPV08712");
+    run.cancel();
+    assertEnded(CANCELLED, "refund");
+  }
+
+  @Test
+  void a_corrected_run_neither_commits_nor_completes_after_its_rollback() {
+    for (boolean commits : List.of(true, false)) {
+      AtomicBoolean bug = new AtomicBoolean(true);
+      play(steps -> {
+        steps.onFailure(() -> effect(steps, "refund"));
+        boolean done = false;
+        try {
+          done = failIf(bug);
+        } finally {
+          if (!done) {
+            effect(steps, "rollback");
+          } else if (commits) {
+            effect(steps, "commit");
+          }
+        }
+      });
+      assertStuck("SUPV08712");
+      bug.set(false);
+      run.resume();
+      assertStuck("SUPV08741", "'rollback'");
+      run.cancel();
+      assertEnded(CANCELLED, "rollback", "refund");
+    }
+  }
+
+  @Test
+  void a_step_that_has_handled_a_bug_must_be_declared_as_removed() {
+    play(steps -> {
+      try {
+        failIf(new AtomicBoolean(true));
+      } catch (ArithmeticException bug) {
+        effect(steps, "alert");
+        throw bug;
+      }
+    });
+    assertStuck("SUPV08712");
+    deploy(steps -> effect(steps, "ship"));
+    run.cancel();
+    assertStuck("SUPV08710", "'alert'");
+    deploy(steps -> {
+      steps.removed("alert");
+      effect(steps, "ship");
+    });
+    run.resume();
+    assertEnded(CANCELLED, "alert");
   }
 
   @Test

@@ -200,11 +200,13 @@ final class Trial {
     }
   }
 
-  /** Takes from the journal only how far the forward operations have come, and which waits have timed out. */
+  /** Takes from the journal only how far the forward operations have come, which waits have timed out, and which clean-ups a bug has run. */
   private final class Plain extends Interpreter {
     private final List<String> expected = new ArrayList<>();
     private final Deque<Runnable> compensations = new ArrayDeque<>();
     private final List<Throwable> failedCleanUps = new ArrayList<>();
+    private final Set<String> reached = new HashSet<>();
+    private boolean compensating;
     private boolean interrupted;
     private boolean endsWithSignal;
     private int taken;
@@ -217,6 +219,13 @@ final class Trial {
         status = WorkflowStatus.CANCELLED;
       }
       boolean hidden = cancelledInTime && thrown != null && isFailedCleanUp(thrown);
+      // The bug has run these, although the corrected code does not reach them.
+      run.stored().operations.stream()
+          .filter(each -> each.unwound && !reached.contains(each.name))
+          .map(each -> each.name)
+          .filter(effects::contains)
+          .forEach(expected::add);
+      compensating = true;
       if (status != WorkflowStatus.COMPLETED) {
         hidden |= thrownBy(() -> compensations.forEach(Runnable::run)) != null;
       }
@@ -256,7 +265,11 @@ final class Trial {
             signalled == (!interrupted && taken < earlySignals),
             "signals and the cancellation keep their order");
       }
-      if (!cleanUp && cancelled && state == State.CANCELLED) {
+      reached.add(name);
+      boolean overtaken = !compensating
+          && run.stored().operations.stream()
+              .anyMatch(each -> each.unwound && !reached.contains(each.name));
+      if ((!cleanUp || overtaken) && cancelled && state == State.CANCELLED) {
         interrupted = true;
         throw new Error("cancelled");
       }

@@ -1,8 +1,9 @@
 package io.supervised.engine.base.stub;
 
 import java.io.IOException;
-import java.lang.StackWalker.StackFrame;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -33,19 +35,39 @@ public final class CleanUpCode {
 
   private record Line(String method, int number) {}
 
-  private record Call(Line line, int position) {}
+  /** The handlers are the types that its method catches around it, within and outside a clean-up. */
+  private record Call(
+      int position,
+      String callee,
+      boolean cleanUp,
+      Set<String> innerHandlers,
+      Set<String> outerHandlers) {}
+
+  /**
+   * A point of the code.
+   *
+   * @param position of its instruction; negative if unknown
+   * @param callee the name of the method that it calls, or of the class that it constructs
+   */
+  public record Point(String method, int line, int position, String callee) {}
+
+  /** Where a method catches an exception. */
+  public enum Caught {
+    NOWHERE,
+    OUTSIDE_CLEAN_UP,
+    IN_CLEAN_UP
+  }
 
   /** Whether a point of the code is a clean-up. */
   public enum Verdict {
     NO,
-    /** Only its line is known, which has a clean-up and another call. */
+    /** Its line has a clean-up and another call, and the point could be either. */
     MAYBE,
     YES
   }
 
   private final Set<Line> cleanUpLines = new HashSet<>();
-  private final Set<Line> otherLines = new HashSet<>();
-  private final Map<Call, Verdict> calls = new HashMap<>();
+  private final Map<Line, List<Call>> calls = new HashMap<>();
 
   private CleanUpCode() {}
 
@@ -65,48 +87,101 @@ public final class CleanUpCode {
     }
   }
 
-  /** The line decides unless the position is known, because a coverage tool shifts the positions. */
-  public Verdict at(StackFrame frame) {
-    if (cleanUpLines.isEmpty()) {
-      return Verdict.NO; // the line of a frame is costly
-    }
-    Line line = new Line(frame.getMethodName(), frame.getLineNumber());
-    return calls.getOrDefault(new Call(line, frame.getByteCodeIndex()), at(line));
+  public boolean hasHandlers() {
+    return !calls.isEmpty();
   }
 
-  public Verdict at(StackTraceElement frame) {
-    return at(new Line(frame.getMethodName(), frame.getLineNumber()));
-  }
-
-  private Verdict at(Line line) {
-    if (!cleanUpLines.contains(line)) {
+  public Verdict at(Point point) {
+    if (!cleanUpLines.contains(new Line(point.method, point.line))) {
       return Verdict.NO;
     }
-    return otherLines.contains(line) ? Verdict.MAYBE : Verdict.YES;
+    List<Call> candidates = candidatesFor(point);
+    if (candidates.stream().allMatch(Call::cleanUp)) {
+      return Verdict.YES;
+    }
+    return candidates.stream()
+            .allMatch(call -> !call.cleanUp
+                && (call.position == point.position || call.callee.equals(point.callee)))
+        ? Verdict.NO
+        : Verdict.MAYBE;
+  }
+
+  /** Handlers that are clean-ups themselves do not count. */
+  public Caught caughtAt(Point point, Class<? extends Throwable> thrown) {
+    Set<String> types = new HashSet<>();
+    for (Class<?> type = thrown; type != null; type = type.getSuperclass()) {
+      types.add(type.getName().replace('.', '/'));
+    }
+    List<Call> candidates = candidatesFor(point);
+    if (candidates.stream().anyMatch(call -> !Collections.disjoint(call.innerHandlers, types))) {
+      return Caught.IN_CLEAN_UP;
+    }
+    return candidates.stream().anyMatch(call -> !Collections.disjoint(call.outerHandlers, types))
+        ? Caught.OUTSIDE_CLEAN_UP
+        : Caught.NOWHERE;
+  }
+
+  /** A coverage tool shifts the positions, and a lambda has another name than the method that is called. */
+  private List<Call> candidatesFor(Point point) {
+    List<Call> ofLine = calls.getOrDefault(new Line(point.method, point.line), List.of());
+    List<Call> placed =
+        ofLine.stream().filter(call -> call.position == point.position).toList();
+    if (!placed.isEmpty()) {
+      return placed;
+    }
+    List<Call> named =
+        ofLine.stream().filter(call -> call.callee.equals(point.callee)).toList();
+    return named.isEmpty() ? ofLine : named;
   }
 
   private void add(String name, MethodCode method) {
     List<AbstractInsnNode> code = method.instructions();
     Set<AbstractInsnNode> found = new HashSet<>();
-    method.tryBlocks().stream()
-        .filter(range -> range.type == null || ERRORS.contains(range.type))
+    List<Handler> catching = new ArrayList<>();
+    Collection<List<TryCatchBlockNode>> handlers = method.tryBlocks().stream()
         .collect(Collectors.groupingBy(range -> range.handler))
-        .values()
-        .forEach(ranges -> found.addAll(new Handler(code, ranges).cleanUp()));
+        .values();
+    for (List<TryCatchBlockNode> ranges : handlers) {
+      List<TryCatchBlockNode> ofErrors = ranges.stream()
+          .filter(range -> range.type == null || ERRORS.contains(range.type))
+          .toList();
+      List<AbstractInsnNode> cleanUp =
+          ofErrors.isEmpty() ? List.of() : new Handler(code, ofErrors).cleanUp();
+      found.addAll(cleanUp);
+      if (cleanUp.isEmpty() && ranges.get(0).type != null) {
+        catching.add(new Handler(code, ranges));
+      }
+    }
     // Compilers arrange the handlers of a resource differently, but all of them suppress its
     // exception.
-    boolean hasResources = namesOf(code).contains(ADD_SUPPRESSED);
+    if (namesOf(code).contains(ADD_SUPPRESSED)) {
+      code.stream()
+          .filter(each -> MethodCode.invoked(each).endsWith(".close()V"))
+          .forEach(found::add);
+    }
+    Map<AbstractInsnNode, Set<String>> inner = new HashMap<>();
+    Map<AbstractInsnNode, Set<String>> outer = new HashMap<>();
+    for (Handler handler : catching) {
+      List<AbstractInsnNode> guarded =
+          handler.inside().stream().map(code::get).filter(CleanUpCode::isCall).toList();
+      Map<AbstractInsnNode, Set<String>> types = found.containsAll(guarded) ? inner : outer;
+      guarded.forEach(call -> handler.ranges.forEach(
+          range -> types.computeIfAbsent(call, first -> new HashSet<>()).add(range.type)));
+    }
     for (AbstractInsnNode each : code) {
       Line line = new Line(name, MethodCode.lineOf(each));
-      boolean cleanUp =
-          found.contains(each) || (hasResources && MethodCode.invoked(each).endsWith(".close()V"));
-      if (cleanUp) {
+      if (found.contains(each)) {
         cleanUpLines.add(line);
-      } else if (isCall(each)) {
-        otherLines.add(line);
       }
-      if (isCall(each)) {
-        calls.put(new Call(line, method.positionOf(each)), cleanUp ? Verdict.YES : Verdict.NO);
+      if (each instanceof MethodInsnNode call) {
+        calls
+            .computeIfAbsent(line, first -> new ArrayList<>())
+            .add(new Call(
+                method.positionOf(call),
+                call.name.equals("<init>") ? call.owner.replace('/', '.') : call.name,
+                found.contains(call),
+                inner.getOrDefault(call, Set.of()),
+                outer.getOrDefault(call, Set.of())));
       }
     }
   }
@@ -132,9 +207,13 @@ public final class CleanUpCode {
       List<AbstractInsnNode> found =
           new ArrayList<>(code.subList(start + 1, end < 0 ? abruptEndAfter(start) : end));
       List<String> calls = namesOf(found);
+      // The Eclipse compiler enters a leading loop at its condition, which follows its body.
+      int loopBody = end > 0 && code.get(start + 1).getOpcode() == Opcodes.GOTO
+          ? successorsOf(start + 1).get(0) - start - 2
+          : 0;
       for (int exit : exits()) {
         List<AbstractInsnNode> copy = code.stream()
-            .skip(exit)
+            .skip(Math.max(0, exit - loopBody))
             .filter(CleanUpCode::isCall)
             .limit(calls.size())
             .toList();
@@ -165,7 +244,11 @@ public final class CleanUpCode {
     private int abruptEndAfter(int start) {
       Set<Integer> reached = new HashSet<>(Set.of(start));
       int at = start;
-      while (reached.contains(at)) {
+      // The Eclipse compiler lets such a block run into the condition of the loop that it
+      // continues.
+      boolean shared = code.get(start).getOpcode() == Opcodes.POP;
+      while (reached.contains(at)
+          && !(shared && successorsOf(at).size() == 2 && successorsOf(at).get(1) < start)) {
         reached.addAll(successorsOf(at++));
       }
       return at;
@@ -177,13 +260,18 @@ public final class CleanUpCode {
               || successorsOf(at).stream().anyMatch(next -> next < start || next > end));
     }
 
-    private Set<Integer> exits() {
+    Set<Integer> inside() {
       Set<Integer> inside = new HashSet<>();
       for (TryCatchBlockNode range : ranges) {
         for (int at = indexOf(range.start), end = indexOf(range.end); at < end; at++) {
           inside.add(at);
         }
       }
+      return inside;
+    }
+
+    private Set<Integer> exits() {
+      Set<Integer> inside = inside();
       return inside.stream()
           .flatMap(at -> successorsOf(at).stream())
           .filter(next -> !inside.contains(next))
