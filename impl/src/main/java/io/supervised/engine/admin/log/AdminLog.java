@@ -95,8 +95,9 @@ public interface AdminLog extends BasicLogger {
 
   @Message(
       id = 4220,
-      value = "%d workflow runs are stuck, for example '%s'. Its page or 'inspect' shows the cause."
-          + " Correct that, then resume or cancel the run")
+      value =
+          "The number of stuck workflow runs is %d, including '%s'. Its page or 'inspect' shows the cause."
+              + " Correct that, then resume or cancel the run")
   String runsStuck(int count, String run);
 
   @Message(
