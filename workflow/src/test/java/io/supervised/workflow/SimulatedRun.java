@@ -46,6 +46,7 @@ final class SimulatedRun {
   /** The writes besides the one that ends each turn. */
   int extraWrites;
 
+  @SuppressWarnings("UnnecessaryAssignment") // there is no container
   SimulatedRun(Replay.Code code) {
     this.code = code;
     inbox.self = fake(ChildContext.class);
