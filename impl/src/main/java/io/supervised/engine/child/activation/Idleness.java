@@ -19,12 +19,19 @@ public final class Idleness {
 
   /** Whether it is running and has reached the idle limit of its bean. */
   public boolean isIdleTimeoutReached() {
-    return untilIdleTimeout().filter(left -> left.isNegative() || left.isZero()).isPresent();
+    // The ledger comes last, because it costs most, and all children are asked twice a second.
+    return untilTimeout(unusedSince())
+            .filter(left -> left.isNegative() || left.isZero())
+            .isPresent()
+        && !hasDueDelivery();
   }
 
   /** The time until it is passivated or ends if it stays idle; empty if it is not idle, or has no limit. */
   Optional<Duration> untilIdleTimeout() {
-    OptionalLong since = idleSince();
+    return untilTimeout(idleSince());
+  }
+
+  private Optional<Duration> untilTimeout(OptionalLong since) {
     if (since.isEmpty()) {
       return Optional.empty();
     }
@@ -35,8 +42,7 @@ public final class Idleness {
         .onDemand()
         .flatMap(OnDemand::idleTimeout)
         .map(timeout -> timeout.minusNanos(idle));
-    Optional<Duration> end =
-        child.life().untilEnd(idle); // no stream: asked of all children twice a second
+    Optional<Duration> end = child.life().untilEnd(idle);
     return end.isEmpty() || (limit.isPresent() && limit.get().compareTo(end.get()) < 0)
         ? limit
         : end;

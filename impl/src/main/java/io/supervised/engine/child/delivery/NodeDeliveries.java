@@ -340,7 +340,7 @@ public final class NodeDeliveries {
   public NavigableMap<String, Integer> parkedByChild() {
     NavigableMap<String, Integer> byChild = new TreeMap<>(parkedElsewhere.get());
     for (HostedChild child : children) {
-      int parked = child.currentLedger().work().parked();
+      int parked = child.currentLedger().parked();
       if (parked > 0) {
         byChild.put(child.plan().name(), parked);
       }

@@ -273,6 +273,10 @@ public final class Backlog {
     return new PendingWork(due, parked, outgoing);
   }
 
+  int parkedCount() {
+    return parked;
+  }
+
   // ---- the page
 
   public @Nullable BacklogPage page() {

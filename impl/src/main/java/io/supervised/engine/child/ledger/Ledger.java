@@ -210,8 +210,17 @@ public record Ledger(
     return units.isEmpty() ? deliveries() : deliveries().withUnit();
   }
 
+  /** The parked deliveries of {@link #work}, without the search for the next due time. */
+  public int parked() {
+    return isReadyToEnd() ? 0 : backlog.parkedCount();
+  }
+
+  private boolean isReadyToEnd() {
+    return terminating && backlog.outgoing() == 0;
+  }
+
   private PendingWork deliveries() {
-    if (terminating && backlog.outgoing() == 0) {
+    if (isReadyToEnd()) {
       return new PendingWork(0, 0, 0);
     }
     return backlog.size() == 0 ? PendingWork.NONE : backlog.work(!terminating);
