@@ -21,11 +21,13 @@ class DueRunsTest {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration PAST_THE_SHIPMENT = Duration.ofDays(4);
 
+  private long refunds;
+
   @Test
   void all_runs_end_while_other_entities_answer() throws Exception {
     try (Shop shop = new Shop("due-runs")) {
       shop.start(Map.of());
-      assertThat(shop.askOne("stock")).isEqualTo("0");
+      shop.watch("first calls", INTERVAL, () -> shop.askOne("stock").equals("0"));
       shop.askAll("start-probe");
       for (int node = 0; node < Shop.NODES; node++) {
         shop.nodes().get(node).ask("start-runs", node, RUNS);
@@ -56,7 +58,13 @@ class DueRunsTest {
     }
   }
 
-  private static boolean haveAllEnded(Shop shop) throws InterruptedException {
+  /** Counts the runs only when the refunds pause, because that query reads all rows. */
+  private boolean haveAllEnded(Shop shop) throws InterruptedException {
+    long before = refunds;
+    refunds = shop.sum("refunds");
+    if (refunds > before) {
+      return false;
+    }
     String statuses = shop.askOne("statuses");
     System.out.println("  runs: " + statuses);
     return statuses.startsWith("{") && !statuses.contains("RUNNING");
