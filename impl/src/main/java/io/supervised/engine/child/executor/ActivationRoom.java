@@ -15,12 +15,22 @@ public final class ActivationRoom {
   public static final int COPIES_OF_STATE = 4;
 
   private final AtomicLong used = new AtomicLong();
+  private volatile long pinned;
   private volatile long uncalledLimit = Long.MAX_VALUE;
   private volatile long calledLimit = Long.MAX_VALUE;
 
   /** The estimate in bytes. */
   public long used() {
     return used.get();
+  }
+
+  /** The part of the estimate for children whose tasks or timers keep them active, as last counted. */
+  public long pinned() {
+    return Math.min(pinned, used());
+  }
+
+  public void setPinned(long bytes) {
+    pinned = bytes;
   }
 
   /** Sets the estimates from which a start waits, without and with a caller. */

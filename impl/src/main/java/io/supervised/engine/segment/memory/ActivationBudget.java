@@ -79,8 +79,9 @@ final class ActivationBudget {
     return surplus(refusing) >= margin;
   }
 
+  /** Below the limit, the pinned children leave a margin for the others, which would otherwise wait in vain. */
   private long bytes(boolean refusing) {
-    return refusing ? 0 : budget;
+    return refusing || budget == 0 ? 0 : Math.max(budget, room.pinned() + margin);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.memory.MemoryGuard;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -108,12 +109,7 @@ public final class UnusedChildren implements MemoryGuard.Relief {
     long begun = System.nanoTime();
     boolean few = candidates.size() < MAX_LEAVING;
     if (begun - nextSearch >= 0 ? (few || urgent) : (few && urgent)) {
-      candidates = leastRecentlyUsed(host.allRunning()
-              .filter(child -> child.bean().passivates()
-                  && !child.idleness().hasLocalWork()
-                  && !inFlight.contains(child.plan().name())))
-          .sorted(Comparator.comparingLong(unused -> urgent ? -unused.sizeClass() : 0))
-          .collect(Collectors.toCollection(ArrayDeque::new));
+      search(urgent);
       nextSearch = begun + (PAUSES_BETWEEN_SEARCHES + 1) * (System.nanoTime() - begun);
     }
     long missing = bytes - leaving.values().stream().mapToLong(Long::longValue).sum();
@@ -126,6 +122,23 @@ public final class UnusedChildren implements MemoryGuard.Relief {
       missing -= passivateEarly(candidates.remove());
     }
     return missing < bytes;
+  }
+
+  private void search(boolean urgent) {
+    List<LiveChild> free = new ArrayList<>();
+    long pinned = 0;
+    for (LiveChild child :
+        host.allRunning().filter(each -> each.bean().passivates()).toList()) {
+      if (child.idleness().hasLocalWork()) {
+        pinned += child.weight();
+      } else if (!inFlight.contains(child.plan().name())) {
+        free.add(child);
+      }
+    }
+    host.room().setPinned(pinned);
+    candidates = leastRecentlyUsed(free.stream())
+        .sorted(Comparator.comparingLong(unused -> urgent ? -unused.sizeClass() : 0))
+        .collect(Collectors.toCollection(ArrayDeque::new));
   }
 
   /** Returns the weight that will be released. */

@@ -99,4 +99,15 @@ class ActivationBudgetTest {
     IntStream.range(0, 1_000).forEach(check -> budget.limitStarts(false, false));
     assertThat(room.admits(false)).isTrue();
   }
+
+  @Test
+  void children_that_cannot_leave_hold_up_no_others_below_the_limit() {
+    activate(700);
+    collect(740);
+    assertThat(budget.isExhausted(false)).isTrue();
+    room.setPinned(690L << 20);
+    assertThat(surplus()).isEqualTo(-40);
+    collect(810);
+    assertThat(budget.isExhausted(false)).isTrue();
+  }
 }
