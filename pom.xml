@@ -82,7 +82,7 @@
     <!-- The phases of executions that a plain build omits, because each would start a JVM for no test -->
     <slow-tests.phase>none</slow-tests.phase>
     <server-tests.phase>none</server-tests.phase>
-    <!-- The tests of the module faults check the test harness, not the product -->
+    <!-- The tests of the module faults: those of the harness, and those of the product that use it -->
     <harness-tests.phase>none</harness-tests.phase>
     <!-- The API comparison needs the Git history, which a source archive or a shallow clone lacks -->
     <api-comparison.phase>none</api-comparison.phase>
