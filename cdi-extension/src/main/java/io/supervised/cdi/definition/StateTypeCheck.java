@@ -168,7 +168,20 @@ public final class StateTypeCheck {
     }
     fields(type)
         .filter(SignatureClosure::isSerialized)
-        .forEach(field -> check(field.getGenericType(), path + "." + field.getName()));
+        .forEach(field -> checkField(field, path + "." + field.getName()));
+  }
+
+  /** Does not follow an association, which would add a warning for most classes of the persistence unit. */
+  private void checkField(Field field, String path) {
+    if (adapters.of(field.getType()) == null && JpaAssociations.holdsProviderObject(field)) {
+      warn(
+          path,
+          field.getType(),
+          "a JPA association, which is refused once the persistence provider has put its own collection or proxy there. Use an id or a plain copy, such as a record, or add a ValueAdapter bean for "
+              + field.getDeclaringClass().getName());
+    } else {
+      check(field.getGenericType(), path);
+    }
   }
 
   private void checkJdk(Class<?> type, String path) {
