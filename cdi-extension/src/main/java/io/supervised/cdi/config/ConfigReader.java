@@ -181,9 +181,13 @@ public final class ConfigReader {
     new StateReader(keys).hasNone(bean);
   }
 
-  /** Adds the settings that the admin endpoint shows. Called after all keys were read, since the values of unknown keys stay hidden. */
+  /**
+   * Adds the settings that the admin endpoint shows, and the name that the server gives the application. Called after all
+   * keys were read, since the values of unknown keys stay hidden.
+   */
   public Configuration withSettings(Configuration node) {
-    return node.admin().isEnabled() ? node.with(node.admin().withSettings(keys.given())) : node;
+    Configuration named = node.in(node.cluster().withApplication(ApplicationName::find));
+    return node.admin().isEnabled() ? named.with(node.admin().withSettings(keys.given())) : named;
   }
 
   /** Logs the settings that a node lacks for production: as a warning if {@code supervised.data-source} shows that it is meant for that. */

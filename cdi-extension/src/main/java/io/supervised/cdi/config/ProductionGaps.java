@@ -19,8 +19,8 @@ final class ProductionGaps {
     } else if (!cluster.store().get().policy().refuses()) {
       missing.add(StoreReader.ON_FAILURE + "=refuse (only stored changes are acknowledged)");
     }
-    if (cluster.name().equals(Configuration.defaults().cluster().name())) {
-      missing.add("supervised.cluster.name (separates environments)");
+    if (node.hasDefaultClusterName()) {
+      missing.add("supervised.cluster.name (separates applications and environments)");
     }
     if (cluster.credentials().isEmpty()) {
       missing.add(CredentialsReader.SECRET + " (authenticates and encrypts)");

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param credentials encrypt and authenticate connections, if present
  * @param store persists children across cluster restarts, if present
  * @param replicas used if the registry is partitioned
+ * @param application supplies the name of the application in its server; called on the thread that starts the node
  */
 public record ClusterOptions(
     String name,
@@ -31,7 +32,8 @@ public record ClusterOptions(
     Supplier<? extends @Nullable Object> dataGrid,
     Optional<Credentials> credentials,
     Optional<Store> store,
-    ReplicaOptions replicas) {
+    ReplicaOptions replicas,
+    Supplier<Optional<String>> application) {
 
   /** Options of a node with a data grid of its own. */
   public ClusterOptions(
@@ -45,7 +47,8 @@ public record ClusterOptions(
         () -> null,
         Optional.empty(),
         Optional.empty(),
-        ReplicaOptions.DEFAULT);
+        ReplicaOptions.DEFAULT,
+        Optional::empty);
   }
 
   /** These options with a supplier of the application's cache manager. */
@@ -66,13 +69,46 @@ public record ClusterOptions(
   private ClusterOptions with(
       Supplier<? extends @Nullable Object> grid, Optional<Credentials> tls, Optional<Store> data) {
     return new ClusterOptions(
-        name, discovery, segments, distributed, startTimeout, grid, tls, data, replicas);
+        name,
+        discovery,
+        segments,
+        distributed,
+        startTimeout,
+        grid,
+        tls,
+        data,
+        replicas,
+        application);
   }
 
   /** These options with a partitioned registry. */
   public ClusterOptions partitioned(ReplicaOptions copies) {
     return new ClusterOptions(
-        name, discovery, segments, true, startTimeout, dataGrid, credentials, store, copies);
+        name,
+        discovery,
+        segments,
+        true,
+        startTimeout,
+        dataGrid,
+        credentials,
+        store,
+        copies,
+        application);
+  }
+
+  /** These options with a supplier of the application's name. */
+  public ClusterOptions withApplication(Supplier<Optional<String>> lookup) {
+    return new ClusterOptions(
+        name,
+        discovery,
+        segments,
+        distributed,
+        startTimeout,
+        dataGrid,
+        credentials,
+        store,
+        replicas,
+        lookup);
   }
 
   /** Describes for the log which peers are trusted. */

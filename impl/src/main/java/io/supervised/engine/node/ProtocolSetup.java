@@ -19,6 +19,7 @@ import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.state.MoveLimits;
 import io.supervised.engine.core.state.ProtocolConfig;
 import io.supervised.engine.core.state.Timing;
+import io.supervised.engine.node.application.ApplicationIdentity;
 import io.supervised.engine.node.health.StoreKindCheck;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
@@ -104,6 +105,8 @@ final class ProtocolSetup {
     if (hasElasticList(plan.configuration())) {
       labels.add(HostListTracker.ELASTIC);
     }
+    Optional<String> application = plan.configuration().cluster().application().get();
+    labels.addAll(ApplicationIdentity.of(application, plan.beans()).labels());
     labels.addAll(plan.subscriptions().labels());
     DurableObservers durable = plan.subscriptions().durable();
     List<Set<String>> observed =

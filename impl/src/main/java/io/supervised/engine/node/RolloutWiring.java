@@ -1,8 +1,9 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.codec.EvolutionLog;
+import io.supervised.engine.node.application.ApplicationMarker;
+import io.supervised.engine.node.application.MemberComparison;
 import io.supervised.engine.segment.DeclaredChild;
-import io.supervised.engine.segment.command.BeanComparison;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ClusterRollout;
 import io.supervised.engine.segment.command.RolloutEnd;
@@ -31,11 +32,11 @@ record RolloutWiring(NodeWiring node) {
         new RolloutEnd(node.loop::state, node.configuration.placement(), own, node.host, internal);
     node.lifecycle.everyBlocking(
         RolloutEnd.INTERVAL, () -> end.check(node.segments.inventory()::childrenInGroups));
-    BeanComparison beans = new BeanComparison(node.configuration.cluster().name());
+    MemberComparison members = compareApplications();
     StrayChildMover strays =
         new StrayChildMover(own, node.loop::state, ChildNames.withoutPerNodeChildren(declared));
     node.lifecycle.everyWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
-      beans.check(node.loop.state());
+      members.check(node.loop.state());
       strays.check(move -> node.segments
           .inventory()
           .forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
@@ -44,5 +45,21 @@ record RolloutWiring(NodeWiring node) {
     UnclaimedStates unclaimed = new UnclaimedStates(node.loop::state, node.lookup);
     node.lifecycle.everyBlocking(UnclaimedStates.INTERVAL, unclaimed::check);
     node.lifecycle.reports(unclaimed::problems);
+  }
+
+  private MemberComparison compareApplications() {
+    // A list of eligible nodes implies clients, which may be other applications.
+    boolean deliberate = !node.configuration.hasDefaultClusterName()
+        || !node.configuration.placement().eligible().isEmpty();
+    MemberComparison members =
+        new MemberComparison(node.configuration.cluster().name(), deliberate);
+    node.lifecycle.onJoin(() -> members.check(node.loop.state()));
+    node.lifecycle.reports(members::problems);
+    if (!deliberate && node.configuration.cluster().store().isPresent()) {
+      ApplicationMarker marker = new ApplicationMarker(node.registry);
+      node.lifecycle.onJoin(() -> marker.compareAndRecord(node.loop.state()));
+      node.lifecycle.reportsOne(marker::problem);
+    }
+    return members;
   }
 }

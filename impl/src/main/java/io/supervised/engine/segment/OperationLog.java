@@ -167,18 +167,30 @@ public interface OperationLog extends BasicLogger {
   void otherBeans(
       Collection<String> nodes, String self, Collection<String> there, Collection<String> here);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 71,
-      value = "Nodes %s of cluster '%s' have no supervised bean in common with node '%s': they have"
-          + " %s, this node has %s. They probably belong to another application; set a different"
-          + " supervised.cluster.name for each application")
-  void otherApplication(
-      Collection<String> nodes,
-      String cluster,
-      String self,
-      Collection<String> there,
-      Collection<String> here);
+      value = "Nodes %s of cluster '%s' probably run a different application from node '%s': %s."
+          + " Members share all children with equal names, and their state. Set a different"
+          + " supervised.cluster.name for each application. If these are releases of one"
+          + " application, list renamed beans and moved classes in @FormerNames")
+  String otherApplication(Collection<String> nodes, String cluster, String self, String reason);
+
+  @Message(
+      id = 74,
+      value = "A different application has probably used this node's store: %s. Both read and"
+          + " overwrite the state of children with equal names. Set a different"
+          + " supervised.cluster.name for each application. If that was an earlier release of this"
+          + " application, keep the cluster name; the next start does not report it again")
+  String storeOfOtherApplication(String reason);
+
+  @Message(id = Message.NONE, value = "bean '%s' has the class %s there, and %s here")
+  String otherClass(String bean, Collection<String> there, Collection<String> here);
+
+  @Message(id = Message.NONE, value = "the application has the beans %s there, and %s here")
+  String noCommonBean(Collection<String> there, Collection<String> here);
+
+  @Message(id = Message.NONE, value = "the application is named '%s' there, and '%s' here")
+  String otherApplicationName(String there, String here);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

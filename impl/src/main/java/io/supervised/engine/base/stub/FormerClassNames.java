@@ -15,7 +15,7 @@ public final class FormerClassNames {
   }
 
   /** The first binary name of a class, by which all releases can call it. */
-  static String original(Class<?> type) {
+  public static String original(Class<?> type) {
     String current = type.getName();
     return Stream.ofNullable(type.getAnnotation(FormerNames.class))
         .flatMap(names -> Stream.of(names.value()))

@@ -66,6 +66,10 @@ public record Configuration(
         false);
   }
 
+  public boolean hasDefaultClusterName() {
+    return cluster.name().equals(defaults().cluster().name());
+  }
+
   /** These settings for a node of the given name. */
   public Configuration named(String name) {
     return copy(copy -> copy.nodeName = Optional.of(name));

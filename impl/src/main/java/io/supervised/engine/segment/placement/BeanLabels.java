@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class BeanLabels {
 
-  private static final String PREFIX = "supervised.bean:";
+  public static final String PREFIX = "supervised.bean:";
 
   private BeanLabels() {}
 
@@ -61,7 +61,8 @@ public final class BeanLabels {
     return beans(member.labels());
   }
 
-  private static Set<String> beans(Set<String> labels) {
+  /** The beans that some labels announce. */
+  public static Set<String> beans(Set<String> labels) {
     return labels.stream()
         .filter(label -> label.startsWith(PREFIX) && !label.equals(PREFIX))
         .map(label -> URLDecoder.decode(label.substring(PREFIX.length()), StandardCharsets.UTF_8))

@@ -1,0 +1,142 @@
+package io.supervised.engine.node.application;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.supervised.engine.base.stub.FormerClassNames;
+import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.placement.BeanLabels;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the labels of a node say about its application: its name, its beans and their classes. A node of format level 6
+ * announces only the names of its beans.
+ */
+public record ApplicationIdentity(Set<String> labels) {
+
+  private static final String NAME = "supervised.application:";
+  private static final String CLASS = "supervised.class:";
+
+  /** Unrelated applications have these in common. They are listed by name, because some nodes announce no classes. */
+  private static final Set<String> BUILT_IN = Set.of(
+      "fencedLock", BeanNames.RATE_LIMITS, EntityType.UNIT_KEYS, "supervised-workflow-inbox");
+
+  /** A version, build number or commit hash after a separator, and all that follows it. */
+  private static final Pattern VERSION =
+      Pattern.compile("(##|:|[-_.]([vV]?\\d+|\\p{XDigit}{7,}|SNAPSHOT)(?!\\p{Alnum})).*");
+
+  public ApplicationIdentity {
+    labels = labels.stream()
+        .filter(label -> Stream.of(NAME, CLASS, BeanLabels.PREFIX).anyMatch(label::startsWith))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** The identity of an application with these beans, and with this name in its server. */
+  public static ApplicationIdentity of(Optional<String> name, Collection<SupervisedBean> beans) {
+    Set<String> labels = new HashSet<>(BeanLabels.of(BeanNames.index(beans).keySet()));
+    name.ifPresent(known -> labels.add(NAME + URLEncoder.encode(known, UTF_8)));
+    beans.forEach(bean -> addClasses(bean, labels));
+    return new ApplicationIdentity(labels);
+  }
+
+  /** A former bean name without a former class name gets no label, because its class is unknown. */
+  private static void addClasses(SupervisedBean bean, Set<String> labels) {
+    String current = bean.type().getName();
+    String original = FormerClassNames.original(bean.type());
+    for (String name : BeanNames.all(bean)) {
+      if (!original.equals(current) || BeanNames.former(bean.type()).noneMatch(name::equals)) {
+        labels.add(classPrefix(name) + current);
+        labels.add(classPrefix(name) + original);
+      }
+    }
+  }
+
+  private static String classPrefix(String bean) {
+    return CLASS + URLEncoder.encode(bean, UTF_8) + ":";
+  }
+
+  /**
+   * Returns why the other is probably neither a release nor a part of this application.
+   *
+   * @param deliberate whether the cluster is configured, so that it may consist of different services
+   */
+  Optional<String> conflictWith(ApplicationIdentity other, boolean deliberate) {
+    Optional<String> clash = classConflictWith(other);
+    if (clash.isPresent() || deliberate) {
+      return clash;
+    }
+    if (!ownBeans().isEmpty()
+        && !other.ownBeans().isEmpty()
+        && Collections.disjoint(ownBeans(), other.ownBeans())) {
+      return Optional.of(OperationLog.LOG.noCommonBean(other.ownBeans(), ownBeans()));
+    }
+    if (hasNameOf(other) || Collections.disjoint(beans(), other.beans())) {
+      return Optional.empty();
+    }
+    return name()
+        .flatMap(
+            here -> other.name().map(there -> OperationLog.LOG.otherApplicationName(there, here)));
+  }
+
+  /** An equal name alone does not show that a class has only moved, because many applications are named ROOT. */
+  private Optional<String> classConflictWith(ApplicationIdentity other) {
+    List<String> common = ownBeans().stream()
+        .filter(bean -> !classesOf(bean).isEmpty() && !other.classesOf(bean).isEmpty())
+        .toList();
+    List<String> differing = common.stream()
+        .filter(bean -> Collections.disjoint(classesOf(bean), other.classesOf(bean)))
+        .toList();
+    if (hasNameOf(other) && differing.size() < common.size()) {
+      return Optional.empty();
+    }
+    return differing.stream()
+        .findFirst()
+        .map(bean -> OperationLog.LOG.otherClass(bean, other.classesOf(bean), classesOf(bean)));
+  }
+
+  private boolean hasNameOf(ApplicationIdentity other) {
+    return name().isPresent() && nameWithoutVersion().equals(other.nameWithoutVersion());
+  }
+
+  private Optional<String> nameWithoutVersion() {
+    return name().map(name -> VERSION.matcher(name).replaceFirst(""));
+  }
+
+  private Optional<String> name() {
+    return valuesOf(NAME).findFirst().map(name -> URLDecoder.decode(name, UTF_8));
+  }
+
+  Set<String> beans() {
+    return BeanLabels.beans(labels);
+  }
+
+  /** The beans other than those of Supervised, in alphabetical order. */
+  Set<String> ownBeans() {
+    Set<String> own = new TreeSet<>(beans());
+    own.removeAll(BUILT_IN);
+    return own;
+  }
+
+  private List<String> classesOf(String bean) {
+    return valuesOf(classPrefix(bean)).sorted().toList();
+  }
+
+  private Stream<String> valuesOf(String prefix) {
+    return labels.stream()
+        .filter(label -> label.startsWith(prefix))
+        .map(label -> label.substring(prefix.length()));
+  }
+}

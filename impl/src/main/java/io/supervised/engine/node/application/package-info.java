@@ -1,0 +1,5 @@
+/** Detects that two applications share a cluster or a store by mistake. */
+@NullMarked
+package io.supervised.engine.node.application;
+
+import org.jspecify.annotations.NullMarked;
