@@ -32,10 +32,14 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>an interface, record, enum, or an abstract, sealed, final or inner class;
  *   <li>a non-private final instance method, or a public instance field;
- *   <li>a producer, a disposer, an explicit scope or an EJB annotation;
+ *   <li>a producer, a disposer, an explicit scope or an annotation that makes the class an EJB;
  *   <li>an observer method, unless it is a synchronous observer of a
  *       {@linkplain io.supervised.event cluster event} and has no other parameter.
  * </ul>
+ *
+ * <p>The bean is no EJB, so only {@code @Transactional} gives its methods a container-managed
+ * transaction. The deployment reports each EJB annotation that has no effect, with its replacement.
+ * With {@code supervised.strict=true}, it fails for those that can give a wrong result.
  *
  * <p>Durations are written with a unit ({@code 5s}) or in ISO-8601 ({@code PT5S}). The annotation
  * can also be applied through a stereotype. Subclasses do not inherit it.

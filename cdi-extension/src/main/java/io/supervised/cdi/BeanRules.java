@@ -21,16 +21,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /** Checks whether a class can be a supervised bean, including the rules for having a stub. */
 final class BeanRules {
-
-  private static final Set<String> EJB = Set.of(
-      "jakarta.ejb.Stateless",
-      "jakarta.ejb.Stateful",
-      "jakarta.ejb.Singleton",
-      "jakarta.ejb.MessageDriven");
 
   private final BeanManager container;
 
@@ -65,10 +58,6 @@ final class BeanRules {
       if (kind != Dependent.class && container.isScope(kind)) {
         objections.add("has the scope @" + kind.getSimpleName()
             + ": the supervisor manages its lifecycle; remove the scope");
-      }
-      if (EJB.contains(kind.getName())) {
-        objections.add("is also a @" + kind.getSimpleName()
-            + " EJB: the two are mutually exclusive; remove one annotation");
       }
     }
   }

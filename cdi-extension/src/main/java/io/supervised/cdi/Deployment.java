@@ -15,6 +15,7 @@ import io.supervised.cdi.definition.CalledMethods;
 import io.supervised.cdi.definition.Schedules;
 import io.supervised.cdi.definition.StateTypeCheck;
 import io.supervised.cdi.definition.SupervisedAnnotations;
+import io.supervised.cdi.ejb.EjbConversion;
 import io.supervised.cdi.hazard.CodeInspection;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
@@ -45,6 +46,7 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.Interceptor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -67,6 +69,9 @@ final class Deployment {
   private final UnitBeans units = new UnitBeans();
   private final CodeInspection code = new CodeInspection();
   private final List<String> problems = new ArrayList<>();
+  private final List<String> hazards = new ArrayList<>();
+  private final Map<Class<?>, List<String>> unusableSchedules = new HashMap<>();
+  private final List<Interceptor<?>> interceptors = new ArrayList<>();
   private final ContainerAdapter adapter;
 
   Deployment(ContainerAdapter adapter) {
@@ -98,6 +103,9 @@ final class Deployment {
   void enabled(Bean<?> bean, Annotated annotated) {
     alternatives.see(bean, annotated);
     valueAdapters.see(bean, annotated);
+    if (bean instanceof Interceptor<?> interceptor) {
+      interceptors.add(interceptor);
+    }
     if (annotated instanceof AnnotatedType<?> type) {
       units.see(type.getJavaClass());
       code.see(type.getJavaClass());
@@ -172,6 +180,7 @@ final class Deployment {
     });
     GroupRules.violations(configured)
         .forEach(objection -> problems.add(ExtensionLog.LOG.noGroup(objection)));
+    inspect(configured, container);
     return configured;
   }
 
@@ -223,6 +232,7 @@ final class Deployment {
             demand -> AnnotatedPolicy.checkExpiry(demand, objection -> objectTo(type, objection)));
     Schedules schedules = Schedules.of(
         type, config::value, adapter.scheduleMappers(), objection -> objectTo(type, objection));
+    unusableSchedules.put(type, schedules.hazards());
     return schedules.applyTo(new SupervisedBean(
         BeanNames.identity(type, name),
         type,
@@ -282,12 +292,37 @@ final class Deployment {
     return code;
   }
 
-  /** Returns one message for each hazard. */
+  /** Returns one message for each hazard that {@link #configured} has found. */
   List<String> inspectCode() {
+    return List.copyOf(hazards);
+  }
+
+  private void inspect(List<SupervisedBean> configured, BeanManager container) {
     CodeInspection.Findings found =
         code.inspect(beans.keySet(), units::has, adapter.interceptsSelfInvocation());
     found.forkingUnits().forEach(ForkingUnits::add);
-    return found.hazards();
+    hazards.addAll(found.hazards());
+    types.forEach((type, declared) -> {
+      Optional<BeanPolicy> policy = configured.stream()
+          .filter(bean -> bean.type() == type)
+          .map(SupervisedBean::policy)
+          .findFirst();
+      List<String> schedules = unusableSchedules.getOrDefault(type, List.of());
+      EjbConversion conversion = new EjbConversion(
+          declared.type(),
+          policy.orElse(BeanPolicy.DEFAULT),
+          found.exceptions(),
+          interceptors,
+          container);
+      Optional<String> objection = conversion.objection(schedules);
+      if (objection.isPresent()) {
+        objectTo(type, objection.get());
+      } else if (policy.isPresent()) { // a disabled or replaced bean has no children
+        hazards.addAll(schedules);
+        conversion.hazard().ifPresent(hazards::add);
+        conversion.warn();
+      }
+    });
   }
 
   UnitBeans units() {

@@ -7,6 +7,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.DurableEvents;
+import io.supervised.cdi.definition.RestScopes;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.cdi.inject.ChildScoped;
@@ -75,6 +76,7 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
   /** Late, so that it sees the annotations that other extensions add. */
   public <T> void track(@Observes @Priority(Integer.MAX_VALUE) ProcessAnnotatedType<T> event) {
     if (SupervisedAnnotations.of(event.getAnnotatedType()).isPresent()) {
+      RestScopes.removeDefault(event);
       TransactionalBeans.bind(event);
     }
     TrackedMethods.bind(event);

@@ -7,7 +7,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 2800 to 2819. */
+/** Ids 2800 to 2809, and 2815 to 2819. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface DefinitionLog extends BasicLogger {
 
@@ -34,9 +34,8 @@ interface DefinitionLog extends BasicLogger {
               + " concurrently with other calls, and without failover. Remove the annotation, and use callAsync, @OneWay or @Cron")
   void asynchronous(String bean, String annotation);
 
-  @LogMessage(level = Logger.Level.ERROR)
   @Message(id = 2803, value = "Supervised does not run a schedule of %s, because %s() %s")
-  void scheduleIgnored(String bean, String method, String reason);
+  String scheduleIgnored(String bean, String method, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -23,7 +23,7 @@ final class EjbScheduleMapper implements ScheduleMapper {
           add(method, schedule, schedules);
         }
       } else {
-        Schedules.ignore(
+        schedules.ignore(
             method,
             "has @Schedule: in a supervised bean it must be a non-private instance method without a Timer or other parameter");
       }
@@ -44,7 +44,7 @@ final class EjbScheduleMapper implements ScheduleMapper {
       TickSchedule times = new CalendarTimetable(
           fields, zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone, ZoneId.SHORT_IDS));
       if (times.next(Instant.EPOCH).isEmpty()) {
-        Schedules.ignore(method, "has @Schedule with a date that does not exist: correct it");
+        Schedules.logNeverDue(method, "has @Schedule with a date that does not exist: correct it");
       } else {
         schedules.at(
             method,
@@ -53,9 +53,9 @@ final class EjbScheduleMapper implements ScheduleMapper {
             String.join(" ", fields) + " " + zone);
       }
     } catch (IllegalArgumentException invalid) {
-      Schedules.ignore(method, "has @Schedule with " + invalid.getMessage());
+      schedules.ignore(method, "has @Schedule with " + invalid.getMessage());
     } catch (DateTimeException unknown) {
-      Schedules.ignore(
+      schedules.ignore(
           method,
           "has @Schedule with the timezone '" + zone
               + "', which is unknown: use an id such as Europe/Berlin");

@@ -1,6 +1,8 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Cron;
+import io.supervised.Every;
+import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.AnnotatedMethods;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -28,6 +30,7 @@ public final class Schedules {
 
   private final Placeholders placeholders;
   private final Consumer<String> errors;
+  private final List<String> hazards = new ArrayList<>();
   private final List<TimedMethod> timers = new ArrayList<>();
   private final Map<Method, CronMethod> crons = new LinkedHashMap<>();
 
@@ -54,7 +57,7 @@ public final class Schedules {
         .forEach(mapper -> mapper.map(bean, schedules));
     AnnotatedMethods.named(bean, Set.of(CONCURRENCY_SCHEDULE))
         .forEach(
-            method -> ignore(
+            method -> schedules.ignore(
                 method,
                 "has @Schedule of Jakarta Concurrency, which a container runs on every node: use @Cron or jakarta.ejb.Schedule"));
     return schedules;
@@ -108,9 +111,29 @@ public final class Schedules {
     errors.accept("its method " + method.getName() + "() " + why);
   }
 
-  /** Logs a standard schedule that cannot be mapped. It is no deployment error, because earlier releases deployed such beans. */
-  static void ignore(Method method, String why) {
-    DefinitionLog.LOG.scheduleIgnored(method.getDeclaringClass().getName(), method.getName(), why);
+  /** Records a standard schedule that cannot be mapped. Only a strict node refuses it, because earlier releases deployed such beans. */
+  void ignore(Method method, String why) {
+    String message = notRun(method, why);
+    if (method.isAnnotationPresent(Every.class) || method.isAnnotationPresent(Cron.class)) {
+      DefinitionLog.LOG.warn(message); // the method already has the replacement
+    } else if (!Hazards.accepts(method, message)) {
+      hazards.add(message);
+    }
+  }
+
+  /** Such a schedule would not run in an EJB either, so it is no hazard. */
+  static void logNeverDue(Method method, String why) {
+    DefinitionLog.LOG.warn(notRun(method, why));
+  }
+
+  private static String notRun(Method method, String why) {
+    return DefinitionLog.LOG.scheduleIgnored(
+        method.getDeclaringClass().getName(), method.getName(), why);
+  }
+
+  /** One message for each schedule whose runs are lost. */
+  public List<String> hazards() {
+    return List.copyOf(hazards);
   }
 
   /** Quotes a value for a message, with the placeholder that it came from. */

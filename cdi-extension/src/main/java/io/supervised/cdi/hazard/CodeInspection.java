@@ -41,7 +41,8 @@ public final class CodeInspection {
    * @param hazards one message for each place that can give a wrong result
    * @param forkingUnits the units of work that can call entities on other threads
    */
-  public record Findings(List<String> hazards, Set<Method> forkingUnits) {}
+  public record Findings(
+      List<String> hazards, Set<Method> forkingUnits, CreatedExceptions exceptions) {}
 
   /** Takes the class of an enabled bean, interceptor or decorator. */
   public void see(Class<?> bean) {
@@ -132,7 +133,8 @@ public final class CodeInspection {
         new IgnoredKeys(graph).of(bean, methodsOf(graph, bean, any -> true)).forEach(hazards::add);
       }
     }
-    return new Findings(List.copyOf(hazards), forking);
+    return new Findings(
+        List.copyOf(hazards), forking, new CreatedExceptions(graph, sites, supervised));
   }
 
   private static List<Executable> withReceivedLambdas(Method unit, ReceiverTracer receivers) {

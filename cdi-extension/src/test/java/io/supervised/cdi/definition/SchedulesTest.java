@@ -3,6 +3,7 @@ package io.supervised.cdi.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.Cron;
 import io.supervised.Every;
 import io.supervised.cdi.LogBook;
@@ -103,6 +104,14 @@ class SchedulesTest {
 
     @Schedule(timezone = "Atlantis")
     void nowhere() {}
+
+    @Schedule(hour = "24")
+    @Every("1h")
+    void replaced() {}
+
+    @Schedule
+    @AcceptUnsafe("SUPV02803")
+    void accepted(Timer timer) {}
   }
 
   @Test
@@ -116,14 +125,18 @@ class SchedulesTest {
   }
 
   @Test
-  void unmappable_ejb_schedules_are_logged_and_do_not_fail_the_deployment() {
+  void unmappable_ejb_schedules_are_hazards_unless_no_run_is_lost() {
     try (LogBook log = new LogBook()) {
-      assertThat(read(Migrated.class, Map.of()).crons()).hasSize(1);
+      assertThat(
+              Schedules.of(Migrated.class, Optional::of, List.of(), errors::add).hazards())
+          .hasSize(3)
+          .asString()
+          .contains("SUPV02803", "withTimer()", "late()", "nowhere()");
       assertThat(log.lines())
           .filteredOn(line -> line.contains("SUPV02803"))
-          .hasSize(4)
+          .hasSize(2)
           .asString()
-          .contains("withTimer()", "late()", "never()", "nowhere()");
+          .contains("never()", "replaced()");
     }
     assertThat(errors).isEmpty();
   }

@@ -72,6 +72,17 @@ class DocumentsTest {
   }
 
   @Test
+  void the_conversion_of_an_ejb_shows_the_code_that_is_tested() throws IOException {
+    Path sources = Documents.ROOT.resolve("tck/src/main/java/io/supervised/tck/conversion");
+    assertThat(Documents.javaBlocks(Documents.ROOT.resolve("docs/guides/convert-an-ejb.md")))
+        .zipSatisfy(
+            List.of("before/Till.java", "after/Till.java"),
+            (block, file) -> assertThat(sources.resolve(file))
+                .content(UTF_8)
+                .containsIgnoringWhitespaces(block));
+  }
+
+  @Test
   void classes_are_where_documents_say() throws IOException {
     Set<String> sources =
         Sources.all().stream().map(file -> file.toString().replace('\\', '/')).collect(toSet());

@@ -55,12 +55,18 @@ public record BeanPolicy(
 
   /** Whether this exception from a called method crashes the child. A failed call to another child is not a crash. */
   public boolean isCrash(Throwable thrown) {
-    boolean unchecked = thrown instanceof RuntimeException || thrown instanceof Error;
-    boolean fromEngine = thrown instanceof SupervisedException;
+    return crashesOn(thrown.getClass());
+  }
+
+  /** As {@link #isCrash}, for the class of an exception. */
+  public boolean crashesOn(Class<?> thrown) {
+    boolean unchecked =
+        RuntimeException.class.isAssignableFrom(thrown) || Error.class.isAssignableFrom(thrown);
+    boolean fromEngine = SupervisedException.class.isAssignableFrom(thrown);
     return unchecked
         && !fromEngine
-        && !isRejection(thrown.getClass())
-        && keepOn.stream().noneMatch(kept -> kept.isInstance(thrown));
+        && !isRejection(thrown)
+        && keepOn.stream().noneMatch(kept -> kept.isAssignableFrom(thrown));
   }
 
   private static boolean isRejection(Class<?> thrown) {

@@ -1,0 +1,189 @@
+package io.supervised.cdi.ejb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.supervised.cdi.Application;
+import io.supervised.cdi.LogBook;
+import io.supervised.cdi.ejb.FormerEjbs.Accepting;
+import io.supervised.cdi.ejb.FormerEjbs.Bound;
+import io.supervised.cdi.ejb.FormerEjbs.Conversation;
+import io.supervised.cdi.ejb.FormerEjbs.Intercepted;
+import io.supervised.cdi.ejb.FormerEjbs.Listener;
+import io.supervised.cdi.ejb.FormerEjbs.Managed;
+import io.supervised.cdi.ejb.FormerEjbs.Pooled;
+import io.supervised.cdi.ejb.FormerEjbs.Propagating;
+import io.supervised.cdi.ejb.FormerEjbs.Right;
+import io.supervised.cdi.ejb.FormerEjbs.Scoped;
+import io.supervised.cdi.ejb.FormerEjbs.Single;
+import io.supervised.cdi.ejb.FormerEjbs.Stereotyped;
+import io.supervised.cdi.ejb.FormerEjbs.Wrong;
+import io.supervised.engine.testing.TestPorts;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.ws.rs.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deploys the wrong and the right beans of {@link FormerEjbs} once each, with {@code supervised.strict}. */
+@SuppressWarnings("NullAway") // the deployments set the fields
+class FormerEjbsTest {
+
+  private static String refusal;
+  private static String warnings;
+  private static Application right;
+
+  /** Gives resources a default scope, as RESTEasy does: with a literal that does not implement the annotation. */
+  public static class RestRuntime implements Extension {
+    <T> void scope(@Observes @WithAnnotations(Path.class) ProcessAnnotatedType<T> event) {
+      event.configureAnnotatedType().add(new AnnotationLiteral<RequestScoped>() {});
+    }
+  }
+
+  @BeforeAll
+  static void deploy() {
+    refusal = catchThrowable(() -> strict(
+                Wrong.class,
+                Bound.class,
+                Managed.class,
+                Single.class,
+                Pooled.class,
+                Conversation.class,
+                Listener.class,
+                Scoped.class)
+            .close())
+        .getMessage();
+    try (LogBook log = new LogBook()) {
+      right = strict(
+          Right.class,
+          Bound.class,
+          Stereotyped.class,
+          Accepting.class,
+          Propagating.class,
+          Intercepted.class);
+      warnings = log.lines().stream()
+          .filter(line -> line.startsWith("SUPV02811"))
+          .collect(Collectors.joining("\n"));
+    }
+  }
+
+  private static Application strict(Class<?>... beans) {
+    return Application.start(
+        TestPorts.draw(), Map.of("supervised.strict", "true"), List.of(new RestRuntime()), beans);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (right != null) {
+      right.close();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      Base.inherited()   | @Transactional(TxType.REQUIRED)
+      Managed.work()     | @Transactional(TxType.REQUIRED)
+      Wrong.joins()      | MANDATORY
+      Wrong.differs()    | @Transactional(TxType.NEVER)
+      Wrong.load()       | @Transactional
+      Wrong.later()      | @OneWay
+      Wrong.expire()     | @Receive
+      Wrong.wake()       | @AfterRestore
+      Wrong.timers       | remind
+      Wrong.setContext() | CallerIdentity
+      Wrong.refuse()     | keepOn = Inherits.class
+      Wrong.refuse()     | dontRollbackOn = Inherits.class
+      Wrong.refuse()     | rollbackOn = Undo.class
+      Wrong:             | TimedObject
+      Wrong:             | CallerIdentity.runAs
+      Wrong:             | @DependsOn
+      $Wrong,            | SUPV02803
+      Listed.context     | CallerIdentity
+      Listed.around()    | @AroundInvoke
+      Bound.around()     | @AroundInvoke
+      $Pooled            | @Stateless
+      $Conversation      | @Stateful
+      $Listener          | @MessageDriven
+      $Scoped            | @RequestScoped
+      """)
+  void what_can_give_a_wrong_result_is_refused(String place, String subject) {
+    assertThat(refusal.lines()).anyMatch(line -> line.contains(place) && line.contains(subject));
+  }
+
+  @Test
+  void what_an_ejb_does_not_inherit_is_not_refused() {
+    assertThat(refusal).doesNotContain("overridden()", "Unmarked");
+  }
+
+  @Test
+  void the_refusal_of_a_singleton_lists_all_edits() {
+    assertThat(refusal.split("\n  SUPV", -1))
+        .filteredOn(problem -> problem.contains("$Single:"))
+        .isNotEmpty()
+        .allSatisfy(problem -> assertThat(problem)
+            .containsSubsequence(
+                "@Transactional",
+                "@Keep",
+                "[count]",
+                "enforce-roles",
+                "@Singleton",
+                "keepOn = Refusal",
+                "dontRollbackOn = Refusal",
+                "@Startup",
+                "TimerService",
+                "hidden()",
+                "@EJB"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@Startup",
+        "@Lock",
+        "@Local",
+        "View.viewed()",
+        "View.tick()",
+        "Right.equal()",
+        "Right.later()",
+        "Right.wake()",
+        "Right.atomic()",
+        "Right.undeclared()",
+        "Bound.around()"
+      })
+  void what_can_be_right_is_only_a_warning(String subject) {
+    assertThat(warnings).contains(subject);
+  }
+
+  @Test
+  void what_works_or_is_accepted_is_not_reported() {
+    assertThat(warnings).doesNotContain("refuse()", "Accepting", "Propagating", "Intercepted");
+  }
+
+  @Test
+  void interceptors_work_on_a_resource_without_a_scope() {
+    assertThat(right.get(Intercepted.class).all()).isEqualTo("constructed own listed");
+    assertThat(right.get(Intercepted.class).excluded()).isEqualTo("constructed own");
+  }
+
+  @Test
+  void a_node_that_is_not_strict_runs_the_bean_and_lists_the_problem() {
+    try (Application lenient = Application.start(TestPorts.draw(), Map.of(), Managed.class)) {
+      lenient.get(Managed.class).work();
+      assertThat(lenient.supervisor().hazards().problems())
+          .singleElement()
+          .asString()
+          .contains("unsafe-code", "SUPV02810");
+    }
+  }
+}

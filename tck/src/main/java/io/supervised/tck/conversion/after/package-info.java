@@ -1,0 +1,5 @@
+/** The bean after its conversion. */
+@NullMarked
+package io.supervised.tck.conversion.after;
+
+import org.jspecify.annotations.NullMarked;
