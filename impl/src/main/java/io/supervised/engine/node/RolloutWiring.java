@@ -57,7 +57,9 @@ record RolloutWiring(NodeWiring node) {
     node.lifecycle.reports(members::problems);
     if (!deliberate && node.configuration.cluster().store().isPresent()) {
       ApplicationMarker marker = new ApplicationMarker(node.registry);
-      node.lifecycle.onJoin(() -> marker.compareAndRecord(node.loop.state()));
+      Runnable check = () -> marker.check(node.loop.state());
+      node.lifecycle.onJoin(check);
+      node.lifecycle.everyBlocking(ApplicationMarker.INTERVAL, check);
       node.lifecycle.reportsOne(marker::problem);
     }
     return members;

@@ -12,6 +12,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.OperationLog;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -23,17 +24,32 @@ import java.util.stream.Collectors;
  */
 public final class ApplicationMarker {
 
+  /** How often {@link #check} is to be called after the join. */
+  public static final Duration INTERVAL = Duration.ofSeconds(30);
+
   static final String KEY = RegistryKey.stateOf("\u0005application");
 
   private final ChildRegistry registry;
+  private volatile boolean compared;
   private volatile Optional<Problem> problem = Optional.empty();
 
   public ApplicationMarker(ChildRegistry registry) {
     this.registry = registry;
   }
 
-  /** Compares the marker with this node, and replaces it in the background. To be called once, at the join. */
-  public void compareAndRecord(State state) {
+  /** Compares the marker with this node once, and replaces it. It does not fail, so that an outage cannot prevent a start. */
+  public void check(State state) {
+    if (!compared) {
+      try {
+        compareAndRecord(state);
+        compared = true;
+      } catch (RuntimeException unavailable) {
+        OperationLog.LOG.debug("the application of the store is compared later", unavailable);
+      }
+    }
+  }
+
+  private void compareAndRecord(State state) {
     ApplicationIdentity local = new ApplicationIdentity(state.self().labels());
     Optional<ChildEntry> marker = registry.read(KEY, Consistency.AVAILABLE);
     Optional<ApplicationIdentity> stored =
