@@ -293,7 +293,7 @@ final class Deployment {
   }
 
   /** Returns one message for each hazard that {@link #configured} has found. */
-  List<String> inspectCode() {
+  List<String> hazards() {
     return List.copyOf(hazards);
   }
 

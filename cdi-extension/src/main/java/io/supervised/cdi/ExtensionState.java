@@ -57,6 +57,7 @@ final class ExtensionState {
   private @Nullable AbandonedTransactions transactions;
 
   void begin(BeanManager manager, @Nullable ClassLoader application) {
+    LoggingCheck.verify();
     GridPreloader.begin();
     container = manager;
     transactions = new AbandonedTransactions(manager);

@@ -162,7 +162,7 @@ public final class SupervisedRuntime {
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(observerProblems);
     problems.addAll(config.problems());
-    List<String> hazards = deployment.inspectCode();
+    List<String> hazards = deployment.hazards();
     if (configuration.strict()) {
       problems.addAll(hazards);
     }
