@@ -44,7 +44,7 @@ class HeapPressureTest {
   @TempDir
   private Path store;
 
-  @SupervisedEntity
+  @SupervisedEntity(passivateAfter = "2h")
   public static class Document {
     @Inject
     ChildContext self;
@@ -65,7 +65,7 @@ class HeapPressureTest {
 
     public void writeAndSchedule(int bytes) {
       write(bytes);
-      self.schedule(Duration.ofMinutes(5), () -> write(0));
+      self.schedule(Duration.ofHours(1), () -> write(0));
     }
 
     @ReadOnly
@@ -113,6 +113,7 @@ class HeapPressureTest {
             "-XX:TieredStopAtLevel=1")
         .run();
     assertThat(result.exitCode()).as(result.output()).isZero();
+    assertThat(result.output()).as("a warning of Infinispan").doesNotContain("ISPN000977");
   }
 
   public static void main(String[] arguments) {

@@ -62,6 +62,8 @@ final class GridConfiguration {
     options.replicas().zone().ifPresent(global.transport()::rackId);
     global.jmx().disable();
     global.metrics().gauges(false).histograms(false);
+    // It warns of garbage as low memory, and sets a threshold for the whole JVM.
+    global.memoryMonitor().enabled(false);
     global.shutdown().hookBehavior(ShutdownHookBehavior.DONT_REGISTER);
     return global.build();
   }
