@@ -4,7 +4,6 @@ import io.supervised.ClusterNode;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
-import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildEvent;
@@ -80,6 +79,11 @@ public final class ClusterObservers {
 
   private ClusterObservers() {}
 
+  /** Runs the notification of an observer in its module, and rolls back a transaction that it leaves open. */
+  interface Isolation {
+    void run(ObserverMethod<?> observer, Runnable notification);
+  }
+
   /**
    * Subscribes an observer to the application's cluster-wide events, if it asks for them.
    *
@@ -124,33 +128,31 @@ public final class ClusterObservers {
   }
 
   /** Lets the container notify the observer only of the events that the supervisor fires. */
-  static <T> void restrict(
-      ProcessObserverMethod<T, ?> event, Supplier<AbandonedTransactions> transactions) {
+  static <T> void restrict(ProcessObserverMethod<T, ?> event, Isolation isolation) {
     ObserverMethod<T> observer = event.getObserverMethod();
     event.configureObserverMethod().notifyWith(context -> {
       if (hasKind(context.getMetadata().getQualifiers())) {
-        tell(observer, context, isolated(observer, transactions));
+        tell(observer, context, isolated(observer, isolation));
       }
     });
   }
 
   /** Wraps the observer if it can receive cluster events. */
-  static <T> void guard(
-      ProcessObserverMethod<T, ?> event, Supplier<AbandonedTransactions> transactions) {
+  static <T> void guard(ProcessObserverMethod<T, ?> event, Isolation isolation) {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (mayHear(observer) && !isForwarder(observer)) {
       event
           .configureObserverMethod()
-          .notifyWith(context -> tell(observer, context, isolated(observer, transactions)));
+          .notifyWith(context -> tell(observer, context, isolated(observer, isolation)));
     }
   }
 
   /** The application's own events stay in the transaction of the code that fires them. */
   private static <T> Consumer<EventContext<T>> isolated(
-      ObserverMethod<T> observer, Supplier<AbandonedTransactions> transactions) {
+      ObserverMethod<T> observer, Isolation isolation) {
     return context -> {
       if (hasKind(context.getMetadata().getQualifiers())) {
-        transactions.get().notify(observer, () -> observer.notify(context));
+        isolation.run(observer, () -> observer.notify(context));
       } else {
         observer.notify(context);
       }

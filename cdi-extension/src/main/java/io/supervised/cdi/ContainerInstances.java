@@ -13,6 +13,7 @@ import io.supervised.cdi.server.RequestContexts;
 import io.supervised.cdi.transaction.AbandonedTransactions;
 import io.supervised.engine.ChildBoundSupervisor;
 import io.supervised.engine.base.stub.AsyncTypes;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.codec.reflect.ClassLayout;
@@ -29,7 +30,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and destroys the real instances of a supervised bean through the container, always within the application's contexts and a
+ * Creates and destroys the real instances of a supervised bean through the container, always within the contexts of the bean's module and a
  * request context.
  */
 final class ContainerInstances<T> implements InstanceFactory {
@@ -70,6 +71,7 @@ final class ContainerInstances<T> implements InstanceFactory {
 
   @Override
   public Instance create(ChildContext child) throws Exception {
+    contexts.awaitModule(type, () -> mayWait(child));
     CreationalContext<T> context = container.createCreationalContext(bean);
     T made = frames.creating(type, child, () -> inContexts(() -> bean.create(context)));
     Object real = RealInstance.of(made, type);
@@ -123,6 +125,14 @@ final class ContainerInstances<T> implements InstanceFactory {
     };
   }
 
+  /** Code that calls a child, or starts it explicitly, may run on the thread that would start the module. */
+  private static boolean mayWait(ChildContext child) {
+    return child instanceof LiveChild live
+        && (live.bean().autoStart() || live.bean().policy().onDemand().isPresent())
+        && live.isActive()
+        && !live.calls().isAwaited();
+  }
+
   private void inChild(ChildContext child, Callable<?> work) {
     try {
       frames.running(child, () -> inContexts(work));
@@ -134,7 +144,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   }
 
   private <V extends @Nullable Object> V inContexts(Callable<V> work) throws Exception {
-    return contexts.in(() -> requests.in(() -> transactions.rolledBackAfter(type, work)));
+    return contexts.in(type, () -> requests.in(() -> transactions.rolledBackAfter(type, work)));
   }
 
   /** Rethrows the exceptions of reflection unchanged. */

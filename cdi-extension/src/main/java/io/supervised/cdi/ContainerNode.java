@@ -65,10 +65,10 @@ final class ContainerNode {
   }
 
   /** Called before {@link #start}: until then, the first use of the supervisor starts the node. */
-  synchronized void startWhenNeeded() {
+  synchronized void startWhenNeeded(Executor starter) {
     if (!stopped) {
       endOfProcess.await();
-      supervisor.startWhenNeeded();
+      supervisor.startWhenNeeded(starter);
     }
   }
 

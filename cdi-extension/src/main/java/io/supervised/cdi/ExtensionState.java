@@ -26,6 +26,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.InjectionTarget;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
@@ -111,11 +112,20 @@ final class ExtensionState {
     boolean ofChildren = deployment.isSupervised(bean) && method != null && !method.isStatic();
     Class<? extends Annotation> scope = scopes.getOrDefault(bean, Dependent.class);
     if (!ofChildren && runtime.subscribe(event.getObserverMethod(), scope, usesMetadata)) {
-      ClusterObservers.restrict(event, this::transactions);
+      ClusterObservers.restrict(event, this::isolate);
     } else if (deployment.isSupervised(bean) && method != null) {
       ClusterObservers.handOn(event, bean, this::supervisor);
     } else {
-      ClusterObservers.guard(event, this::transactions);
+      ClusterObservers.guard(event, this::isolate);
+    }
+  }
+
+  private void isolate(ObserverMethod<?> observer, Runnable notification) {
+    Runnable isolated = () -> transactions().notify(observer, notification);
+    if (runtime.contexts().isEar()) {
+      runtime.contexts().execute(observer.getBeanClass(), isolated);
+    } else {
+      isolated.run();
     }
   }
 
@@ -140,6 +150,7 @@ final class ExtensionState {
         event, runtime.supervisorNames(), name -> supervisor().named(name));
     modules.publish(
         event,
+        requireNonNull(loader),
         runtime.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         startupAndShutdown.startup());
     publishHealth(event, runtime.beans());
@@ -173,6 +184,7 @@ final class ExtensionState {
   /** Validates the injection points that were hidden from the container. */
   void validate(AfterDeploymentValidation event) {
     points.validate(container(), deployment.beans(), event::addDeploymentProblem);
+    modules.validated();
   }
 
   void initializing() {

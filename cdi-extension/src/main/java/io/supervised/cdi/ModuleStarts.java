@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.ApplicationContexts;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
  * of that module may not exist. CDI notifies an observer for the module of its bean class, so each archive that shares a class loader
  * with a supervised bean gets observers.
  *
- * <p>No thread waits for a module: after the first one, any use of the supervisor starts the node. Thread-safe, because WildFly starts
- * modules in parallel.
+ * <p>No thread waits for a module: any use of the supervisor starts the node after the first one, and in a server also
+ * before it, because {@code @Startup} session beans may run first. Thread-safe, because WildFly starts modules in parallel.
  */
 final class ModuleStarts {
 
@@ -52,14 +53,29 @@ final class ModuleStarts {
    * @param startup the type of the event {@code Startup}, if the application observes it; a module has then started after those observers
    */
   synchronized void publish(
-      AfterBeanDiscovery event, Collection<Class<?>> supervised, Optional<Type> startup) {
+      AfterBeanDiscovery event,
+      ClassLoader application,
+      Collection<Class<?>> supervised,
+      Optional<Type> startup) {
+    ApplicationContexts contexts = runtime.contexts();
+    contexts.findModules(application, supervised);
+    if (contexts.isEar()) {
+      for (Class<?> bean : archives.values()) {
+        event.addObserverMethod(new ForwardingObserver<>(
+            bean,
+            Object.class,
+            Set.of(Initialized.Literal.APPLICATION),
+            Lifecycle.FIRST - 1,
+            fired -> contexts.announce(bean, fired.getEvent())));
+      }
+    }
     Set<ClassLoader> loaders =
         supervised.stream().map(Class::getClassLoader).collect(Collectors.toSet());
     archives.values().stream()
         .filter(bean -> loaders.contains(bean.getClassLoader()))
         .forEach(awaited::add);
     archives.clear();
-    if (awaited.isEmpty()) {
+    if (awaited.isEmpty() || contexts.announcesLibraryAfterSessionBeans(application)) {
       awaited.add(Lifecycle.class);
     }
     for (Class<?> bean : awaited) {
@@ -87,13 +103,40 @@ final class ModuleStarts {
         bean, Object.class, Set.of(Initialized.Literal.APPLICATION), priority, fired -> step.run());
   }
 
+  /** Called when the container has validated the beans. A server may create components from then on. */
+  void validated() {
+    ApplicationContexts contexts = runtime.contexts();
+    contexts.captureEarly();
+    if (contexts.isEar() || contexts.areCaptured()) {
+      runtime.startWhenNeeded(this::startEarly);
+    }
+  }
+
+  /** The contexts suspend the transaction of a session bean, which the store must not join. */
+  private void startEarly(Runnable start) {
+    if (!Thread.holdsLock(this)) { // the preparation creates beans, which may use the supervisor
+      prepareEarly();
+      runtime.contexts().execute(() -> {
+        prepare();
+        start.run();
+      });
+    }
+  }
+
+  private synchronized void prepareEarly() {
+    if (!awaited.isEmpty()) {
+      runtime.neededEarly();
+    }
+  }
+
   /**
    * Called for each module before the application's observers, because only a web module of an EAR may have {@code java:comp}. A server may
    * accept requests from now on, and continues to do so if the start fails.
    */
   synchronized void initializing() {
     runtime.initializing();
-    if (!expected) {
+    // In an EAR, a waiting thread could be the one that starts another module.
+    if (!expected && !prepared && !runtime.contexts().isEar()) {
       expected = true;
       runtime.supervisor().expectStart();
     }
@@ -120,12 +163,16 @@ final class ModuleStarts {
       throw failed;
     }
     prepared = true;
-    runtime.startWhenNeeded();
+    runtime.startWhenNeeded(this::startEarly);
   }
 
   private void started(Class<?> bean) {
     if (wasLast(bean)) {
-      runtime.start();
+      if (runtime.contexts().isEar()) { // a library may be announced without JNDI names
+        runtime.contexts().execute(runtime::start);
+      } else {
+        runtime.start();
+      }
     }
   }
 

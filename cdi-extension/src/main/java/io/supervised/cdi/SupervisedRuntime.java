@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,10 @@ public final class SupervisedRuntime {
 
   Deployment deployment() {
     return deployment;
+  }
+
+  ApplicationContexts contexts() {
+    return contexts;
   }
 
   CreationContext frames() {
@@ -234,6 +239,12 @@ public final class SupervisedRuntime {
     requireNonNull(dataSources).lookUpInAdvance(serverResources);
   }
 
+  /** Called on a thread of the application that needs the node before the server has started all modules. */
+  void neededEarly() {
+    contexts.prepareModules();
+    contexts.joinStart(requireNonNull(application));
+  }
+
   /** Called on a thread of the application, once its beans can be used. */
   public void initialized() {
     dependencies.declare(requireNonNull(application), serverResources, this::stop);
@@ -246,16 +257,25 @@ public final class SupervisedRuntime {
 
   /** Until {@link #start}, the first use of the supervisor starts the node. */
   public void startWhenNeeded() {
-    node().startWhenNeeded();
+    startWhenNeeded(Runnable::run);
+  }
+
+  /** As {@link ClusterSupervisor#startWhenNeeded(Executor)}. */
+  void startWhenNeeded(Executor starter) {
+    node().startWhenNeeded(starter);
   }
 
   public void start() {
     try {
+      contexts.prepareModules();
       node().start();
     } catch (RuntimeException | Error failed) {
       dependencies
           .release(); // a server does not always stop an application that has failed to start
+      contexts.release();
       throw failed;
+    } finally {
+      contexts.leaveStart();
     }
   }
 
@@ -270,6 +290,7 @@ public final class SupervisedRuntime {
     if (dataSources != null) {
       dataSources.release();
     }
+    contexts.release();
     dependencies.release();
   }
 

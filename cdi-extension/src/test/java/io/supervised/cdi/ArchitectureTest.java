@@ -52,6 +52,8 @@ class ArchitectureTest {
   static final ArchRule the_container_is_never_looked_up = noClasses()
       .that()
       .doNotHaveFullyQualifiedName("io.supervised.cdi.ContainerLocator")
+      .and() // takes only the server's runtime from it, on the deploying thread
+      .doNotHaveFullyQualifiedName("io.supervised.cdi.server.LibertyModules")
       .should()
       .callMethod(CDI.class, "current")
       .because(

@@ -56,6 +56,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -262,7 +263,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /**
    * Announces that this thread will call {@link #start}. Until that start ends, the calls and operations of other
-   * threads wait for it, up to their deadlines.
+   * threads wait for it, up to their deadlines. This revokes an earlier {@link #startWhenNeeded()}.
    */
   public synchronized void expectStart() {
     if (slot.current().isEmpty()) {
@@ -288,12 +289,21 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * supervisors needs the node. That caller waits for the start, and receives any exception from it. Until
    * {@link #start}, calls also wait for the end of a restore that the node finds incomplete, without a deadline.
    */
-  public synchronized void startWhenNeeded() {
+  public void startWhenNeeded() {
+    startWhenNeeded(Runnable::run);
+  }
+
+  /**
+   * As {@link #startWhenNeeded()}.
+   *
+   * @param starter prepares the start, and runs it on the caller's thread
+   */
+  public synchronized void startWhenNeeded(Executor starter) {
     if (slot.current().isEmpty()) {
       slot.startupCalls.observersRun = true;
       slot.startLazilyWith(() -> {
         if (!Thread.holdsLock(this)) { // a call from within the start must not start it again
-          startOnce();
+          starter.execute(this::startOnce);
         }
       });
     }

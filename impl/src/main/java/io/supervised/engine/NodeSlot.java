@@ -97,6 +97,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
     if (pending == null) {
       pending = PendingStart.expected();
     }
+    start = null;
   }
 
   void startBegun() {

@@ -2,12 +2,11 @@ package io.supervised.engine;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.call.monitor.BlockingGuard;
+import io.supervised.engine.call.monitor.StartupCode;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.segment.hosting.RestorePause;
-import java.lang.reflect.AnnotatedElement;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /**
  * Holds the calls of a starting application until a restore has ended that its node has found incomplete. A refusal
@@ -34,20 +33,6 @@ final class StartupCalls {
 
   /** A server can start servlet listeners and session beans after those observers, and announces no end of that. */
   private static boolean runsStartupComponent() {
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(frames -> frames.anyMatch(frame ->
-            frame.getMethodName().equals("contextInitialized") || isStartupCallback(frame)));
-  }
-
-  private static boolean isStartupCallback(StackWalker.StackFrame frame) {
-    return has(frame.getDeclaringClass(), "jakarta.ejb.Startup")
-        && Stream.of(frame.getDeclaringClass().getDeclaredMethods())
-            .anyMatch(method -> method.getName().equals(frame.getMethodName())
-                && has(method, "jakarta.annotation.PostConstruct"));
-  }
-
-  private static boolean has(AnnotatedElement element, String annotation) {
-    return Stream.of(element.getAnnotations())
-        .anyMatch(each -> each.annotationType().getName().equals(annotation));
+    return StartupCode.isServletListener() || StartupCode.isSessionBean();
   }
 }

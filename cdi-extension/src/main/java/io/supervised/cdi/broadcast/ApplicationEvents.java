@@ -2,6 +2,7 @@ package io.supervised.cdi.broadcast;
 
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.call.broadcast.Subscriptions;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -79,7 +79,7 @@ public final class ApplicationEvents {
 
   /** The contexts are those of the application, in which the observers run. */
   public Subscriptions subscriptions(
-      BeanManager container, Executor contexts, DurableObservers durable) {
+      BeanManager container, ApplicationContexts contexts, DurableObservers durable) {
     ObserverContexts isolated = new ObserverContexts(container, contexts);
     return new Subscriptions(
         observers.stream()

@@ -1,6 +1,7 @@
 package io.supervised.cdi.broadcast;
 
 import io.supervised.cdi.inject.CreationContext;
+import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.event.ClusterWide;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +97,7 @@ public final class DurableEvents {
   }
 
   /** The contexts are those of the application, in which the observers run. */
-  public DurableObservers observers(BeanManager container, Executor contexts) {
+  public DurableObservers observers(BeanManager container, ApplicationContexts contexts) {
     ObserverContexts isolated = new ObserverContexts(container, contexts);
     return new DurableObservers(
         observers.stream()

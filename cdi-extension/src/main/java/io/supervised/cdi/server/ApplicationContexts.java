@@ -1,18 +1,37 @@
 package io.supervised.cdi.server;
 
+import static java.util.stream.Collectors.toCollection;
+
 import io.supervised.cdi.log.ExtensionLog;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs code in the contexts that an application expects: with its JNDI names, and outside any foreign transaction. If the server has
- * Jakarta Concurrency, they are captured from the thread that starts the node; otherwise nothing is changed.
+ * Jakarta Concurrency, they are captured from the thread that starts the node; otherwise nothing is changed. In an EAR, each module has its own.
  */
 public final class ApplicationContexts implements Executor {
 
+  private static final long POLL_MILLIS = 100;
+
   private volatile @Nullable Executor contextual;
+  private volatile BooleanSupplier startEnded = () -> true;
+  private volatile EarContexts ear = new EarContexts(List.of(), List.of());
+
+  /** Set while the node runs before the application has started, if the server would then block calls of session beans. */
+  private volatile @Nullable Executor partOfStart;
+
+  /** Whether the contexts were captured before the server announced the application. */
+  private volatile boolean provisional;
 
   /** Payara starts the lib folder of an EAR with contexts that belong to no component. */
   private volatile boolean ofComponent;
@@ -20,23 +39,127 @@ public final class ApplicationContexts implements Executor {
   @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
   private final ThreadLocal<@Nullable Boolean> applied = new ThreadLocal<>();
 
+  /** Finds the modules, if this thread deploys an EAR. Warns if that fails, and the beans are in several of them. */
+  public void findModules(ClassLoader application, Collection<Class<?>> supervised) {
+    Set<ClassLoader> loaders =
+        supervised.stream().map(Class::getClassLoader).collect(toCollection(HashSet::new));
+    try {
+      useModules(EarModule.allOf(application, supervised), supervised);
+      loaders.remove(ApplicationContexts.class.getClassLoader());
+      if (!isEar() && loaders.size() > 1) {
+        ServerLog.LOG.modulesUnknown(null);
+      }
+    } catch (RuntimeException | LinkageError otherRelease) {
+      if (loaders.size() > 1) {
+        ServerLog.LOG.modulesUnknown(otherRelease);
+      } else {
+        ServerLog.LOG.debug(
+            "The server does not list the modules of the application", otherRelease);
+      }
+    }
+  }
+
+  void useModules(List<EarModule> modules, Collection<Class<?>> supervised) {
+    modules.forEach(
+        module -> module.enter(() -> {})); // an unknown release fails here, and not in a child
+    ear = new EarContexts(modules, supervised);
+    List<String> ofLibraries = supervised.stream()
+        .filter(bean -> ear.ownerOf(bean).isEmpty())
+        .map(Class::getName)
+        .sorted()
+        .toList();
+    if (modules.size() > 1 && !ofLibraries.isEmpty()) {
+      ServerLog.LOG.librariesRunIn(ear.main().orElseThrow().module().name(), ofLibraries);
+    }
+  }
+
+  public boolean isEar() {
+    return ear.main().isPresent();
+  }
+
+  /** Whether only the start of this library shows that all {@code @Startup} beans have ended: WildFly starts modules in parallel. */
+  public boolean announcesLibraryAfterSessionBeans(ClassLoader application) {
+    return isEar() && WildFlyServices.isServerOf(application);
+  }
+
+  /** Captures the contexts that exist before the server announces the application, unless they are known. */
+  public synchronized void captureEarly() {
+    if (contextual == null) {
+      contextual = ofThisThread().orElse(null);
+      provisional = true;
+    }
+    ear.modules().forEach(ModuleContexts::captureEarly);
+  }
+
+  /** Called before the node starts, which may precede the start of some modules. */
+  public void prepareModules() {
+    for (ModuleContexts module : ear.modules()) {
+      module.bindEarly();
+      module.captureEarly();
+    }
+  }
+
+  /** Called once the node has stopped, or has failed to start. */
+  public void release() {
+    ear.modules().forEach(ModuleContexts::release);
+  }
+
+  /** Called when the server announces the archive of a bean, with the payload of that event. */
+  public void announce(Class<?> bean, Object event) {
+    ear.ownerOf(bean).ifPresent(module -> module.announce(event));
+  }
+
+  /** Waits until the module of a bean is ready, for as long as the condition holds. */
+  public void awaitModule(Class<?> bean, BooleanSupplier mayWait) throws InterruptedException {
+    Optional<ModuleContexts> owner = ear.ownerOf(bean);
+    while (!(startEnded.getAsBoolean() && owner.map(ModuleContexts::hasNames).orElse(true))
+        && mayWait.getAsBoolean()) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS); // no event marks the binding of a name
+    }
+  }
+
+  /** Until {@link #leaveStart}, work in these contexts may call session beans while a {@code @Startup} bean waits for it. */
+  public void joinStart(ClassLoader application) {
+    try {
+      if (WildFlyServices.isServerOf(application)) {
+        partOfStart = new WildFlyDeployment(application).asPartOfStart();
+      }
+    } catch (RuntimeException | LinkageError otherRelease) {
+      // Few children need it, and a call that times out for lack of it is reported.
+      ServerLog.LOG.debug("Children cannot call session beans during the start", otherRelease);
+    }
+  }
+
+  public void leaveStart() {
+    partOfStart = null;
+  }
+
   /**
    * Captures the contexts of the current thread, which must belong to the application, unless they are known. Called before the application's
    * own observers: all copies would share the state that these leave in the contexts.
    */
-  public void capture() {
-    try {
-      if (contextual == null || (!ofComponent && ServerContexts.hasComponent())) {
-        contextual = ServerContexts.ofThisThread().orElse(contextual);
-        ofComponent = contextual != null && ServerContexts.hasComponent();
+  public synchronized void capture() {
+    if (contextual == null || provisional || (!ofComponent && ServerContexts.hasComponent())) {
+      contextual = ofThisThread().orElse(contextual);
+      ofComponent = contextual != null && ServerContexts.hasComponent();
+      provisional = false;
+      if (contextual != null) {
+        startEnded = ServerContexts.endOfStart();
       }
+    }
+  }
+
+  static Optional<Executor> ofThisThread() {
+    try {
+      return ServerContexts.ofThisThread();
     } catch (LinkageError noConcurrency) {
       ExtensionLog.LOG.trace("thread contexts are not propagated", noConcurrency);
+      return Optional.empty();
     }
   }
 
   public boolean areCaptured() {
-    return contextual != null;
+    return contextual != null || ear.main().map(ModuleContexts::captured).isPresent();
   }
 
   /** Whether the current thread runs work of the node, rather than a request of a user. */
@@ -60,8 +183,13 @@ public final class ApplicationContexts implements Executor {
   /** Runs a task on this thread. */
   @Override
   public void execute(Runnable task) {
+    execute(ApplicationContexts.class, task);
+  }
+
+  /** Runs a task on this thread, in the module of a bean. */
+  public void execute(Class<?> bean, Runnable task) {
     try {
-      in(Executors.callable(task));
+      in(bean, Executors.callable(task));
     } catch (RuntimeException failed) {
       throw failed;
     } catch (Exception impossible) {
@@ -70,8 +198,13 @@ public final class ApplicationContexts implements Executor {
   }
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {
-    Executor executor = contextual;
-    if (executor == null) {
+    return in(ApplicationContexts.class, work);
+  }
+
+  /** Runs work on this thread, in the module of a bean. */
+  public <V extends @Nullable Object> V in(Class<?> bean, Callable<V> work) throws Exception {
+    Executor starting = partOfStart;
+    if (contextual == null && starting == null && !isEar()) {
       Boolean outer = applied.get();
       applied.set(true);
       try {
@@ -81,9 +214,17 @@ public final class ApplicationContexts implements Executor {
       }
     }
     Attempt<V> attempt = new Attempt<>(work);
-    Runnable task = inherited(attempt);
+    Runnable task = inherited(starting == null ? attempt : () -> starting.execute(attempt));
+    ModuleContexts module = isEar() ? ear.ownerOf(bean).or(ear::main).orElseThrow() : null;
+    Runnable inModule = module == null ? task : () -> module.module().enter(task);
+    Executor own = module == null ? null : module.captured();
+    Executor shared = contextual;
     try {
-      executor.execute(task);
+      if (own != null) {
+        own.execute(task);
+      } else if (shared != null) {
+        shared.execute(inModule);
+      }
     } catch (RuntimeException notRunning) {
       // a server may refuse its contexts while it deploys or undeploys an application
       if (attempt.begun) {
@@ -92,7 +233,7 @@ public final class ApplicationContexts implements Executor {
       ExtensionLog.LOG.debug("the server refuses the application's contexts", notRunning);
     }
     if (!attempt.begun) {
-      task.run();
+      inModule.run();
     }
     return attempt.outcome();
   }

@@ -46,8 +46,8 @@ public final class ApplicationDataSources implements DataSourceLookup {
   }
 
   /**
-   * Looks names up in JNDI on the application's thread, before that thread waits for the node to start. Open Liberty blocks any other thread
-   * that enters the application's contexts until the application has started. A name that is not bound yet is left to {@link #find}.
+   * Looks names up in JNDI on the application's thread, before that thread waits for the node to start. In an EAR, this also finds
+   * a name that the main module lacks. A name that is not bound yet is left to {@link #find}.
    */
   public synchronized void lookUpInAdvance(List<String> names) {
     for (String name : names) {

@@ -2,12 +2,14 @@ package io.supervised.cdi.server;
 
 import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
+import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
+import org.jspecify.annotations.Nullable;
 
 /** Ids 7020 to 7039. */
 @MessageLogger(projectCode = "SUPV", length = 5)
@@ -39,4 +41,44 @@ interface ServerLog extends BasicLogger {
           "The node could not remove its dependency on a resource of the server, which therefore"
               + " retains the application's classes. Restart the server to free them")
   void notReleased(@Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7023,
+      value =
+          "The supervised beans of the EAR's libraries run with the JNDI names and the configuration of the module %s: %s")
+  void librariesRunIn(String module, List<String> beans);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7024,
+      value =
+          "The supervised beans have several class loaders, but this server does not reveal their modules. All children"
+              + " get the JNDI names and the configuration of the module that starts first. Keep all supervised beans in one module")
+  void modulesUnknown(@Cause @Nullable Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7025,
+      value =
+          "The server creates a CDI container for each WAR of '%s', and each starts a node of its own. For one node,"
+              + " set the system property fish.payara.ear-combined-cdi-deployment=true")
+  void containerForEachWar(String application);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7026,
+      value =
+          "This server gives the JNDI names and persistence units of %s only to its session beans, so its supervised"
+              + " beans run like those of a library, in a WAR of the EAR. Define their persistence units in a jar of the lib folder, and look"
+              + " up names in java:app or java:global")
+  void ejbJarIsLibrary(String jar);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7027,
+      value =
+          "The node starts before the module %s, whose children lack its JNDI names and persistence units until it has"
+              + " started. Call them from a servlet listener of that module, or later")
+  void notBoundEarly(String module, @Cause Throwable cause);
 }

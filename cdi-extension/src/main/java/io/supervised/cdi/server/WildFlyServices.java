@@ -1,5 +1,6 @@
 package io.supervised.cdi.server;
 
+import io.supervised.engine.base.reflect.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -8,18 +9,19 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Adds services to the service container of WildFly. Uses reflection, because an application cannot link the server's modules. */
+/** Reads and adds services of the service container of WildFly. Uses reflection, because an application cannot link the server's modules. */
 final class WildFlyServices {
 
   private static final String MSC = "org.jboss.msc.";
 
+  private final ClassLoader modules;
   private final ClassLoader server;
   private final ClassLoader naming;
   private final Class<?> serviceName;
   private final Object container;
 
   WildFlyServices(ClassLoader application) throws ReflectiveOperationException {
-    ClassLoader modules = application.getClass().getClassLoader();
+    modules = application.getClass().getClassLoader();
     server = module(modules, "org.jboss.as.server");
     naming = module(modules, "org.jboss.as.naming");
     serviceName = type("service.ServiceName");
@@ -72,6 +74,15 @@ final class WildFlyServices {
       removed.set(true);
       setMode.invoke(controller, remove);
     });
+  }
+
+  ServerObject valueOf(String... service) {
+    ServerObject name = new ServerObject(serviceName).call("of", (Object) service);
+    return new ServerObject(container).call("getRequiredService", name).call("getValue");
+  }
+
+  ServerObject classOf(String module, String name) {
+    return ServerObject.type(name, Reflection.unchecked(() -> module(modules, module)));
   }
 
   private Object binderOf(String jndiName) throws ReflectiveOperationException {

@@ -84,7 +84,55 @@ class ServerContextsTest {
     assertThat(contexts.in(() -> current)).isEqualTo(fresh);
   }
 
-  /** On Open Liberty, a thread that entered them would wait for the starting thread, which waits for the node. */
+  @Test
+  void a_bean_runs_in_its_module_whichever_the_server_announces_first() throws Exception {
+    contexts.useModules(
+        List.of(module("shop.war", Shop.class), module("office.war", Office.class)),
+        List.of(Shop.class, Office.class));
+    contexts.captureEarly();
+    contexts.announce(Shop.class, "an event on a thread of another module");
+
+    assertThat(contexts.in(Shop.class, () -> current).application()).isEqualTo("shop.war");
+    assertThat(contexts
+            .in(Shop.class, () -> contexts.in(Office.class, () -> current))
+            .application())
+        .isEqualTo("office.war");
+    refusal = new IllegalStateException("disabled");
+    assertThat(contexts.in(Shop.class, () -> current).application()).isEqualTo("shop.war");
+  }
+
+  @Test
+  void a_library_runs_in_the_first_war_with_supervised_beans() throws Exception {
+    contexts.useModules(
+        List.of(
+            module("shop.war", Shop.class),
+            module("admin.war", Void.class),
+            module("a.jar", Stock.class),
+            module("office.war", Office.class)),
+        List.of(Shop.class, Stock.class, Office.class));
+
+    assertThat(contexts.in(String.class, () -> current).application()).isEqualTo("office.war");
+  }
+
+  private interface Shop {}
+
+  private interface Office {}
+
+  private interface Stock {}
+
+  private EarModule module(String name, Class<?> bean) {
+    return new EarModule(
+        name, name.endsWith(".war"), getClass().getClassLoader(), bean::equals, task -> {
+          Invocation outer = current;
+          current = new Invocation(name, new ArrayList<>());
+          try {
+            task.run();
+          } finally {
+            current = outer;
+          }
+        });
+  }
+
   @Test
   void a_data_source_that_was_looked_up_in_advance_is_found_without_entering_the_contexts() {
     DataSource shop = new JdbcDataSource();

@@ -1,6 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.NoSuchChildException;
+import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.RecordedCall;
@@ -9,6 +10,7 @@ import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.call.monitor.CallTimer;
 import io.supervised.engine.call.monitor.CallerCounts;
+import io.supervised.engine.call.monitor.StartupCode;
 import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.commit.OutsideEffects.Attempt;
 import io.supervised.engine.child.ledger.Route;
@@ -131,6 +133,8 @@ public record CallRouter(
       if (thrown instanceof NoSuchChildException && sender.plans().isUndiscovered(type)) {
         throw new NoSuchChildException(
             thrown.getMessage() + ". " + CallLog.LOG.undiscovered(type.getName()));
+      } else if (mayBeTimeout(thrown) && StartupCode.isSessionBean()) {
+        CallLog.LOG.startupBeanUnanswered(child);
       }
       throw thrown;
     } finally {
@@ -140,6 +144,12 @@ public record CallRouter(
         attempt.mayHaveRun(() -> sender.hasKey(request));
       }
     }
+  }
+
+  /** The subclasses have other reasons. */
+  private static boolean mayBeTimeout(Throwable thrown) {
+    return thrown.getClass() == NotExecutedException.class
+        || thrown.getClass() == OutcomeUnknownException.class;
   }
 
   private Attempt begin(OutgoingCall request, Class<?> type, Method method) {

@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
+import io.supervised.engine.base.reflect.ModuleClasses;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.call.broadcast.Subscriptions;
@@ -10,6 +11,7 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.mapping.CallValues;
+import io.supervised.engine.codec.reflect.SignatureClosure;
 import io.supervised.engine.codec.tree.CarriedFields;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -91,7 +93,10 @@ public record NodePlan(
         .withExceptionsInArchivesOf(types)
         .withExceptions(kept)
         .withTypes(further);
-    return new Codec(allowed, options.adapters(), loader, maxBytes, references)
+    List<Class<?>> known = new ArrayList<>(types);
+    known.addAll(SignatureClosure.ofNamed(further));
+    return new Codec(
+            allowed, options.adapters(), ModuleClasses.of(loader, known), maxBytes, references)
         .with(formats, CallValues::new, carried);
   }
 }

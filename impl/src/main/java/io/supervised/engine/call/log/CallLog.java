@@ -48,6 +48,15 @@ public interface CallLog extends BasicLogger {
           + " Deploy and allow their classes on all nodes that observe them")
   String eventsUnreadable(long count, String cause);
 
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7083,
+      value =
+          "A @Startup session bean has received no answer from child '%s'. If that child calls a session bean, a server"
+              + " such as Open Liberty blocks it until all @Startup beans have ended. Call the child in a servlet listener, or in an"
+              + " @Asynchronous method without waiting for it")
+  void startupBeanUnanswered(String child);
+
   @Message(
       id = 174,
       value = "The call to child '%s' did not run: no node accepted it within %s. The child may be"

@@ -62,6 +62,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
 
   private volatile long lastUse; // when the last use began, or the activation
   private volatile boolean called;
+  private volatile boolean awaited;
   private volatile @Nullable Slot slot; // of the background work that has the turn
   private boolean mayHoldReply; // of the call that has the turn
   private boolean slotOutlastsThread;
@@ -99,6 +100,15 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     }
     called = true;
     return true;
+  }
+
+  void markAwaited() {
+    awaited = true;
+  }
+
+  /** Whether a call has asked for the child while it was not running. */
+  public boolean isAwaited() {
+    return awaited;
   }
 
   @Override

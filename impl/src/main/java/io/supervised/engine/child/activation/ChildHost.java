@@ -241,6 +241,7 @@ public final class ChildHost {
     if (live != null && live.isRunning()) {
       return live.calls();
     } else if (live != null) {
+      live.calls().markAwaited();
       threads.startQueue().prefer(live.start());
     }
     return null;

@@ -204,8 +204,8 @@ public interface EngineLog extends BasicLogger {
       id = Message.NONE,
       value =
           "It has not started yet. In a CDI container, call children in @Observes Startup or later, not in"
-              + " @Observes @Initialized(ApplicationScoped.class). On WildFly, the @PostConstruct of a @Startup session bean"
-              + " is also too early; let that bean observe jakarta.enterprise.event.Startup instead")
+              + " @Observes @Initialized(ApplicationScoped.class). Without Jakarta Concurrency, a @Startup session bean"
+              + " can also be too early; let that bean observe jakarta.enterprise.event.Startup instead")
   String notStartedYet();
 
   @Message(

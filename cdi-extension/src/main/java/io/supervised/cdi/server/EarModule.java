@@ -1,0 +1,62 @@
+package io.supervised.cdi.server;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * A WAR or EJB jar of an EAR. No standard API lists the modules or enters one of them, so each server has an adapter.
+ *
+ * @param name its file name
+ * @param contains whether a class of its loader belongs to it, since EJB jars may share the loader of the libraries
+ * @param naming runs a task on its caller's thread, with the JNDI names of the module
+ * @param binding binds these names before the server would, and returns what releases them
+ */
+record EarModule(
+    String name,
+    boolean web,
+    ClassLoader loader,
+    Predicate<Class<?>> contains,
+    Executor naming,
+    Supplier<Runnable> binding) {
+
+  /** A module whose names only the server binds. */
+  EarModule(
+      String name, boolean web, ClassLoader loader, Predicate<Class<?>> contains, Executor naming) {
+    this(name, web, loader, contains, naming, () -> () -> {});
+  }
+
+  /**
+   * The modules of the EAR that this thread deploys; none for another application, or on an unknown server.
+   *
+   * @throws IllegalStateException if the internals of the server have changed
+   */
+  static List<EarModule> allOf(ClassLoader application, Collection<Class<?>> supervised) {
+    if (WildFlyServices.isServerOf(application)) {
+      return new WildFlyDeployment(application).modules();
+    } else if (LibertyModules.isServerOf(application)) {
+      return LibertyModules.current();
+    }
+    return GlassFishModules.isServerOf(application)
+        ? GlassFishModules.current(application, supervised)
+        : List.of();
+  }
+
+  boolean has(Class<?> type) {
+    return type.getClassLoader() == loader && contains.test(type);
+  }
+
+  /** Runs a task on this thread, with the JNDI names and the class loader of the module. */
+  void enter(Runnable task) {
+    Thread thread = Thread.currentThread();
+    ClassLoader outer = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try {
+      naming.execute(task);
+    } finally {
+      thread.setContextClassLoader(outer);
+    }
+  }
+}
