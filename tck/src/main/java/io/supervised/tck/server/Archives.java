@@ -123,6 +123,10 @@ public final class Archives {
     return faultTolerance || !file.contains("/tolerance/");
   }
 
+  ModuleArchives modules(Server server, boolean inOrder) {
+    return new ModuleArchives(folder.resolve("modules"), libraries, server, inOrder);
+  }
+
   /** The application as the only module of an EAR, which has the libraries. */
   Path ear(String name) throws IOException {
     Path ear = folder.resolve(name + ".ear");
@@ -135,8 +139,7 @@ public final class Archives {
     return ear;
   }
 
-  private static void addAll(List<Path> files, String prefix, JarFileWriter out)
-      throws IOException {
+  static void addAll(List<Path> files, String prefix, JarFileWriter out) throws IOException {
     for (Path file : files) {
       out.add(prefix + file.getFileName(), Files.readAllBytes(file));
     }
@@ -178,7 +181,7 @@ public final class Archives {
     return jar;
   }
 
-  private static void add(String name, String text, JarFileWriter out) throws IOException {
+  static void add(String name, String text, JarFileWriter out) throws IOException {
     if (!text.isEmpty()) {
       out.add(name, text.getBytes(UTF_8));
     }

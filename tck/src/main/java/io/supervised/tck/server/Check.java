@@ -52,6 +52,8 @@ public enum Check {
   TELEMETRY("OpenTelemetry"),
   TWO_APPLICATIONS("two applications"),
   EAR("EAR"),
+  MODULES("several modules"),
+  EARLY_CALLS("calls during the start"),
   REDEPLOY("redeployment"),
   TERMINATE("SIGTERM"),
   LIFETIME("the order of start and stop"),

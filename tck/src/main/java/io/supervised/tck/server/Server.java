@@ -37,6 +37,16 @@ public interface Server {
     return false;
   }
 
+  /** Whether a child that calls a session bean must wait until all {@code @Startup} session beans have ended. */
+  default boolean blocksSessionBeansDuringStart() {
+    return false;
+  }
+
+  /** Whether it has one configuration for a whole EAR, and no context for the CDI beans of an EJB jar. */
+  default boolean separatesOnlyWars() {
+    return false;
+  }
+
   /** The JNDI name of an executor that it has for all applications. */
   default Optional<String> executor() {
     return Optional.empty();

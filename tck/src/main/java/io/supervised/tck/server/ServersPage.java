@@ -136,7 +136,9 @@ final class ServersPage {
       text.append("## %s\n\n%s\n\n**Checked:** %s.\n\n%s\n"
           .formatted(subject.heading(), subject.introduction(), checks, table(subject)));
     }
-    text.append("## Installation\n\n| Server | What to add |\n|---|---|\n");
+    text.append(
+        "## Installation\n\nSupervised needs JBoss Logging 3.6 or later. If the application or the server provides an older version,"
+            + " the deployment fails with a message that names the jar.\n\n| Server | What to add |\n|---|---|\n");
     Servers.all().stream()
         .collect(groupingBy(
             Server::howToAdd, LinkedHashMap::new, mapping(Server::title, joining(BREAK))))

@@ -343,6 +343,33 @@ class ServerTest {
     assertIsAClusterOfItsOwn("packed", cluster.archives().ear("packed"));
   }
 
+  @Test
+  @Order(20)
+  @Shows(Check.MODULES)
+  @Tag("restarts")
+  void each_child_of_an_ear_runs_in_its_own_module() throws IOException {
+    new ModuleScenario(cluster, server).failOver(a, b);
+    if (server.separatesOnlyWars()) {
+      assertThat(a.said()).contains("SUPV07026");
+      results.caveat(
+          Check.MODULES,
+          "The children of an EJB jar run in a WAR (`SUPV07026`), and all modules share one configuration.");
+    }
+  }
+
+  @Test
+  @Order(20)
+  @Shows(Check.EARLY_CALLS)
+  @Tag("restarts")
+  void startup_beans_and_listeners_call_children() throws IOException {
+    new ModuleScenario(cluster, server).callEarly(a, b);
+    if (server.blocksSessionBeansDuringStart()) {
+      results.caveat(
+          Check.EARLY_CALLS,
+          "A `@Startup` session bean cannot wait for a child that calls a session bean (`SUPV07083`).");
+    }
+  }
+
   private void assertIsAClusterOfItsOwn(String application, Path archive) throws IOException {
     long ports = Ports.open(cluster.transportPort());
     long startsOfA = Lifetimes.starts(a);

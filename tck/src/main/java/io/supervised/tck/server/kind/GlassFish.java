@@ -100,6 +100,11 @@ final class GlassFish implements ApplicationServer {
   }
 
   @Override
+  public boolean separatesOnlyWars() {
+    return true;
+  }
+
+  @Override
   public void obtain() {
     distribution();
   }

@@ -86,9 +86,10 @@ final class JavaSe implements Server {
             Check.EXECUTOR,
             Check.HEALTH,
             Check.TELEMETRY,
+            Check.EARLY_CALLS,
             Check.LIFETIME)
         .forEach(check -> limits.put(check, "not tested: the test runs the CDI container alone"));
-    Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.REDEPLOY, Check.SERVER_WIDE)
+    Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.MODULES, Check.REDEPLOY, Check.SERVER_WIDE)
         .forEach(check -> limits.put(check, "one application per process"));
     if (!hasConfig) {
       limits.put(Check.CONFIGURATION, "only system properties and environment variables are read");

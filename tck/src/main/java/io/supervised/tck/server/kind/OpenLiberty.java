@@ -51,6 +51,11 @@ final class OpenLiberty implements ApplicationServer {
   }
 
   @Override
+  public boolean blocksSessionBeansDuringStart() {
+    return true;
+  }
+
+  @Override
   public void obtain() {
     database();
     distribution();
@@ -118,7 +123,14 @@ final class OpenLiberty implements ApplicationServer {
 
   /** Only who is named here can be let see the server's OpenTelemetry. It would then miss a library that the server has for all. */
   private static String applications(NodePlan plan) {
-    return Stream.of("tck.war", "other.war", "packed.ear")
+    return Stream.of(
+            "tck.war",
+            "other.war",
+            "packed.ear",
+            "modules.ear",
+            "early.ear",
+            "ordered.ear",
+            "shop.war")
         .map(file -> """
             <application location="%s">%s</application>
             """.formatted(file, plan.serverWide().isPresent() ? "" : CLASS_LOADER))

@@ -70,6 +70,10 @@ final class PayaraMicro implements ApplicationServer {
         ADDED,
         Check.EAR,
         ADDED,
+        Check.MODULES,
+        ADDED,
+        Check.EARLY_CALLS,
+        ADDED,
         Check.SERVER_WIDE,
         "it has no folder for libraries of all applications");
   }

@@ -37,9 +37,9 @@ final class Quarkus implements Server {
   @Override
   public Map<Check, String> limits() {
     Map<Check, String> limits = new EnumMap<>(Check.class);
-    Stream.of(Check.EJB, Check.NAMING, Check.EXECUTOR, Check.LIFETIME)
+    Stream.of(Check.EJB, Check.NAMING, Check.EXECUTOR, Check.EARLY_CALLS, Check.LIFETIME)
         .forEach(check -> limits.put(check, "not part of this runtime"));
-    Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.REDEPLOY, Check.SERVER_WIDE)
+    Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.MODULES, Check.REDEPLOY, Check.SERVER_WIDE)
         .forEach(check -> limits.put(check, "one application per process"));
     return limits;
   }

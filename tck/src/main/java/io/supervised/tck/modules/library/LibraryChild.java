@@ -1,0 +1,20 @@
+package io.supervised.tck.modules.library;
+
+import io.supervised.Keep;
+import io.supervised.Supervised;
+
+/** Runs in the first WAR by name, although the descriptor lists that last. */
+@Supervised
+public class LibraryChild extends Resident {
+
+  @Keep
+  int visits;
+
+  public LibraryChild() {
+    super("library", "office");
+  }
+
+  public int visit() {
+    return ++visits;
+  }
+}

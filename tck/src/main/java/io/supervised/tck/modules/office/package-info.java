@@ -1,0 +1,5 @@
+/** The main module of an EAR with several modules. */
+@NullMarked
+package io.supervised.tck.modules.office;
+
+import org.jspecify.annotations.NullMarked;
