@@ -42,7 +42,8 @@ record ExceptionEdits(BeanClass bean, BeanPolicy policy, CreatedExceptions creat
   private Stream<Edit> compare(Method method, Class<?> exception, boolean rollback) {
     String name = exception.getSimpleName();
     String fact = "the @ApplicationException " + name;
-    if (CallMode.of(bean.type(), method).atomic()) {
+    CallMode mode = CallMode.of(bean.type(), method);
+    if (mode.atomic()) {
       return rollback
           ? Stream.empty()
           : Stream.of(new Edit(
@@ -55,7 +56,7 @@ record ExceptionEdits(BeanClass bean, BeanPolicy policy, CreatedExceptions creat
     boolean declared = List.of(method.getExceptionTypes()).contains(exception);
     List<Edit> edits = new ArrayList<>();
     if (policy.crashesOn(exception)) {
-      boolean losesChanges = (!rollback && StateRules.hasState(bean.type()))
+      boolean losesChanges = (!rollback && !mode.readOnly() && StateRules.hasState(bean.type()))
           || bean.unkeptFields().findAny().isPresent();
       edits.add(new Edit(
           method,

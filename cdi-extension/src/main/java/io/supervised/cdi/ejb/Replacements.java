@@ -35,7 +35,7 @@ final class Replacements {
       entry("AfterCompletion", SYNCHRONIZATION),
       entry(
           "Asynchronous",
-          harmless("remove it, because only @OneWay and Child.callAsync release the caller")),
+          harmless("remove it once @OneWay or Child.callAsync releases the caller")),
       entry("BeforeCompletion", SYNCHRONIZATION),
       entry(
           "ConcurrencyManagement",
@@ -55,7 +55,7 @@ final class Replacements {
       entry(
           "Lock",
           harmless(
-              "remove it, because calls run one at a time, and use @Concurrent @ReadOnly for a thread-safe reader that must not wait")),
+              "remove it, because calls run one at a time, put @ReadOnly on a method that changes no field, and also @Concurrent if it is thread-safe and must not wait")),
       entry("MessageDriven", SUPERCLASS),
       entry("PostActivate", unsafe("use @AfterRestore")),
       entry("PrePassivate", unsafe("use @BeforeLastSnapshot")),
@@ -81,7 +81,7 @@ final class Replacements {
       entry("Timeout", TIMEOUT),
       entry(
           "TransactionAttribute",
-          harmless("remove it, because only @Transactional on the class or its methods applies")),
+          harmless("remove it once @Transactional gives the same methods a transaction")),
       entry(
           "TransactionManagement",
           harmless(

@@ -16,7 +16,12 @@ record TransactionEdits(BeanClass bean) {
 
   Stream<Edit> edits() {
     return isManagedBy("BEAN")
-        ? Stream.empty()
+        ? bean.businessMethods()
+            .filter(this::hasTransaction)
+            .map(method -> new Edit(
+                method,
+                "a UserTransaction fails within @Transactional, despite @TransactionManagement(BEAN); use only one of the two",
+                false))
         : Stream.concat(
             bean.businessMethods()
                 .flatMap(
@@ -89,7 +94,7 @@ record TransactionEdits(BeanClass bean) {
         .filter(WITH_TRANSACTION::contains)
         .map(wanted -> new Edit(
             method,
-            "a life-cycle callback has no transaction, whatever its @TransactionAttribute; move its database work to a @Transactional method of another bean",
+            "a life-cycle callback has no transaction, whatever its @TransactionAttribute; if it writes to a database, do that in a @Transactional method of another bean",
             EjbApi.on(method, ATTRIBUTE).isPresent()));
   }
 }

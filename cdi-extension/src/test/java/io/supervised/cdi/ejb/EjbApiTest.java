@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Enumerates the API jars, so that a new version cannot add an element that is ignored in silence. */
+@Tag("proves:former-ejbs")
 class EjbApiTest {
 
   private static final Set<String> WORKING = Set.of(

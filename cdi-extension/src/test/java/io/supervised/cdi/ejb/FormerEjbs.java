@@ -5,6 +5,7 @@ import io.supervised.AfterRestore;
 import io.supervised.Atomic;
 import io.supervised.Keep;
 import io.supervised.OneWay;
+import io.supervised.ReadOnly;
 import io.supervised.Supervised;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
@@ -32,6 +33,7 @@ import jakarta.ejb.TimerService;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.inject.Inject;
@@ -259,6 +261,11 @@ final class FormerEjbs {
     @Atomic
     public void atomic() throws Alone {}
 
+    @ReadOnly
+    public int read() throws Alone {
+      return count;
+    }
+
     public void undeclared() {
       check();
     }
@@ -266,6 +273,15 @@ final class FormerEjbs {
     private void check() {
       throw new Alone();
     }
+  }
+
+  @Supervised
+  @TransactionManagement(TransactionManagementType.BEAN)
+  static class Mixed {
+    @Transactional
+    public void both() {}
+
+    public void own() {}
   }
 
   @Stereotype

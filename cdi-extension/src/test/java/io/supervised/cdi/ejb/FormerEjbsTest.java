@@ -11,6 +11,7 @@ import io.supervised.cdi.ejb.FormerEjbs.Conversation;
 import io.supervised.cdi.ejb.FormerEjbs.Intercepted;
 import io.supervised.cdi.ejb.FormerEjbs.Listener;
 import io.supervised.cdi.ejb.FormerEjbs.Managed;
+import io.supervised.cdi.ejb.FormerEjbs.Mixed;
 import io.supervised.cdi.ejb.FormerEjbs.Pooled;
 import io.supervised.cdi.ejb.FormerEjbs.Propagating;
 import io.supervised.cdi.ejb.FormerEjbs.Right;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys the wrong and the right beans of {@link FormerEjbs} once each, with {@code supervised.strict}. */
 @SuppressWarnings("NullAway") // the deployments set the fields
+@Tag("proves:former-ejbs")
 class FormerEjbsTest {
 
   private static String refusal;
@@ -69,6 +72,7 @@ class FormerEjbsTest {
           Right.class,
           Bound.class,
           Stereotyped.class,
+          Mixed.class,
           Accepting.class,
           Propagating.class,
           Intercepted.class);
@@ -158,6 +162,8 @@ class FormerEjbsTest {
         "Right.later()",
         "Right.wake()",
         "Right.atomic()",
+        "Right.read()",
+        "Mixed.both()",
         "Right.undeclared()",
         "Bound.around()"
       })
@@ -167,7 +173,8 @@ class FormerEjbsTest {
 
   @Test
   void what_works_or_is_accepted_is_not_reported() {
-    assertThat(warnings).doesNotContain("refuse()", "Accepting", "Propagating", "Intercepted");
+    assertThat(warnings)
+        .doesNotContain("refuse()", "own()", "Accepting", "Propagating", "Intercepted");
   }
 
   @Test

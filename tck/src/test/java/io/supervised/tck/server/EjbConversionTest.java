@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @MethodSource("wildFly")
 @Tag("servers")
 @SuppressWarnings("NullAway") // JUnit and the start set the fields
+@Tag("proves:former-ejbs")
 class EjbConversionTest {
 
   private static final String WEB_XML = """

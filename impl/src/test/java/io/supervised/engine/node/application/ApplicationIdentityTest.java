@@ -11,10 +11,12 @@ import io.supervised.engine.segment.placement.BeanLabels;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("proves:two-applications")
 class ApplicationIdentityTest {
 
   private static final String UNNAMED = "";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("gate")
+@Tag("proves:two-applications")
 class TwoApplicationsTest {
 
   private final LogCapture log = new LogCapture();
