@@ -22,6 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -138,7 +141,13 @@ class HeapPressureTest {
       }
       case "growth" -> {
         forEach(documents, 4 * DOCUMENTS, each -> each.write(1));
-        forEach(documents, DOCUMENTS / 3, each -> each.write(3 * SIZE));
+        Executor callers = Executors.newFixedThreadPool(16);
+        List<CompletableFuture<Void>> writes = new ArrayList<>();
+        forEach(
+            documents,
+            DOCUMENTS / 3,
+            each -> writes.add(CompletableFuture.runAsync(() -> each.write(3 * SIZE), callers)));
+        writes.forEach(CompletableFuture::join);
       }
       case "caches" -> forEach(documents, 2 * DOCUMENTS, each -> each.fillCache(SIZE));
       case "tasks" -> assertRefusal(node, each -> each.writeAndSchedule(SIZE / 10));

@@ -2,6 +2,7 @@ package io.supervised.engine.child.activation;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ChildWork;
 import io.supervised.engine.child.StackOf;
 import io.supervised.engine.child.StuckCallException;
@@ -50,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
 public final class ChildCalls implements Callee, CommitContext.Turn {
+
+  /** A waiting call takes a thread, and keeps its own child active. */
+  private static final Duration MAX_WAIT_FOR_ROOM = Duration.ofSeconds(2);
 
   private final LiveChild child;
   private final ChildHost host;
@@ -221,10 +225,39 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
   /** Never throws, or the mailbox would stall. */
   private void handle(Delivery call, boolean onNodeThread) {
     try {
+      if (lacksRoom(call)) {
+        if (call.isDirect()) {
+          call.refuse(Refusal.NOT_HERE); // only the queued call knows its deadline
+          return;
+        }
+        awaitRoom(call);
+      }
       performOrRefuse(call, onNodeThread);
     } catch (RuntimeException | Error failed) {
       ChildLog.LOG.callBroken(child.plan().name(), failed);
     }
+  }
+
+  /** The call of a unit does not wait, because its locks keep other children from being passivated. */
+  private boolean lacksRoom(Delivery call) {
+    return host.room().isOverdrawn()
+        && bean().passivates()
+        && call.joins() == null
+        && isWriting(call);
+  }
+
+  private void awaitRoom(Delivery call) {
+    Duration wait = call.timeLeft()
+        .map(left -> left.dividedBy(2))
+        .filter(half -> half.compareTo(MAX_WAIT_FOR_ROOM) < 0)
+        .orElse(MAX_WAIT_FOR_ROOM);
+    Waits.untilInterrupted(() -> host.room().awaitPassivation(wait));
+  }
+
+  private boolean isWriting(Delivery call) {
+    return call.method()
+        .filter(method -> !host.modes(bean().type()).of(method).readOnly())
+        .isPresent();
   }
 
   private void performOrRefuse(Delivery call, boolean onNodeThread) {
@@ -263,9 +296,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
       return call.identity().leavesReceipt();
     }
     return child.bean().state().filter(StateRules::replicatesEachCall).isPresent()
-        && call.method()
-            .filter(method -> !host.modes(child.bean().type()).of(method).readOnly())
-            .isPresent();
+        && isWriting(call);
   }
 
   private void perform(Delivery call, Instance instance, boolean onNodeThread) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.executor;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -14,7 +15,14 @@ public final class ActivationRoom {
   /** The instance, the checkpoint, the entry and a write in flight each have a copy of the state. */
   public static final int COPIES_OF_STATE = 4;
 
+  private static final long POLL_MILLIS = 10;
+
   private final AtomicLong used = new AtomicLong();
+
+  /** What states have grown by beyond the limit for uncalled starts, less what has been released since. */
+  private final AtomicLong overdraft = new AtomicLong();
+
+  private volatile long overdraftLimit = Long.MAX_VALUE;
   private volatile long pinned;
   private volatile long uncalledLimit = Long.MAX_VALUE;
   private volatile long calledLimit = Long.MAX_VALUE;
@@ -43,6 +51,27 @@ public final class ActivationRoom {
     return used() < (called ? calledLimit : uncalledLimit);
   }
 
+  /** Sets how far states may grow ahead of the passivation. Without one in progress, the growth so far is accepted. */
+  public void limitGrowth(long bytes, boolean passivating) {
+    overdraftLimit = bytes;
+    if (!passivating) {
+      overdraft.set(0);
+    }
+  }
+
+  /** Whether the states of active children grow faster than others are passivated. */
+  public boolean isOverdrawn() {
+    return overdraft.get() > overdraftLimit;
+  }
+
+  /** Waits while the room {@link #isOverdrawn}, for at most the given time. */
+  public void awaitPassivation(Duration atMost) throws InterruptedException {
+    long end = System.nanoTime() + atMost.toNanos();
+    while (isOverdrawn() && end - System.nanoTime() > 0) {
+      Thread.sleep(POLL_MILLIS); // a notification would release all writers at once
+    }
+  }
+
   /** What one activation takes. It is empty at first. */
   public final class Share {
     private long bytes;
@@ -64,7 +93,11 @@ public final class ActivationRoom {
 
     private void set(long next) {
       if (next != bytes) { // most writes keep the size, and need not contend
-        used.addAndGet(next - bytes);
+        long change = next - bytes;
+        boolean beyondLimit = used.addAndGet(change) > uncalledLimit;
+        if (change < 0 || (beyondLimit && bytes > 0)) {
+          overdraft.updateAndGet(before -> Math.max(0, before + change));
+        }
         bytes = next;
       }
     }

@@ -85,7 +85,7 @@ final class ActivationBudget {
   }
 
   /**
-   * Limits the starts. Only a node that refuses children holds them for good. On any other, a called child waits at most
+   * Limits the starts, and the growth of states. Only a node that refuses children holds them for good. On any other, a called child waits at most
    * for the next passivation.
    */
   void limitStarts(boolean refusing, boolean passivating) {
@@ -100,5 +100,6 @@ final class ActivationBudget {
     }
     uncalledLimit = uncalled;
     room.limit(uncalled, called);
+    room.limitGrowth(margin, passivating);
   }
 }

@@ -110,4 +110,20 @@ class ActivationBudgetTest {
     collect(810);
     assertThat(budget.isExhausted(false)).isTrue();
   }
+
+  @Test
+  void growth_beyond_the_budget_holds_writes_only_while_a_passivation_can_help() {
+    budget.limitStarts(false, false);
+    activate(1);
+    activate(560);
+    assertThat(room.isOverdrawn()).isFalse();
+    activate(640);
+    budget.limitStarts(false, true);
+    assertThat(room.isOverdrawn()).isTrue();
+    activate(600);
+    assertThat(room.isOverdrawn()).isFalse();
+    activate(700);
+    budget.limitStarts(false, false);
+    assertThat(room.isOverdrawn()).isFalse();
+  }
 }
