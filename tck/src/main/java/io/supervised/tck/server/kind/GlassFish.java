@@ -16,12 +16,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** GlassFish, and Payara Server, which is driven alike. */
 final class GlassFish implements ApplicationServer {
 
   private static final String DOMAIN = "d";
+
+  private static final String JMS =
+      "<jms-service type='EMBEDDED' default-jms-host='default_JMS_host'>"
+          + "<jms-host name='default_JMS_host' port='${JMS_PROVIDER_PORT}'/></jms-service>";
 
   // ports, above the base of a domain
   private static final int ADMIN = 48;
@@ -183,9 +188,34 @@ final class GlassFish implements ApplicationServer {
     String options = plan.options().stream()
         .map(option -> "<jvm-options>" + option + "</jvm-options>")
         .collect(Collectors.joining("\n"));
-    String text = Files.readString(domain).replace("</java-config>", options + "</java-config>");
-
+    String text =
+        onLoopback(Files.readString(domain)).replace("</java-config>", options + "</java-config>");
     Files.writeString(domain, text);
+  }
+
+  /** A new domain listens on all interfaces. That of Payara also starts Hazelcast, and reports its use to the vendor. */
+  static String onLoopback(String domain) {
+    String grid = "hazelcast-config-specific-configuration";
+    String report = "phone-home-runtime-configuration";
+    String text = domain.contains("<" + report)
+        ? domain
+        : domain.replace("<" + grid, "<" + report + "/><" + grid);
+    text = withAttribute(text, grid + "|" + report, "enabled", "false");
+    // The server would add a missing JMS service at its start.
+    text = text.replaceAll(
+        "(?s)<config\\s(?:(?!<jms-service|</config>).)*+(?=</config>)",
+        "$0" + Matcher.quoteReplacement(JMS));
+    text = text.replace(";AUTO_SERVER=TRUE", ""); // H2 would open a port on all interfaces
+    text = withAttribute(text, "jms-host", "host", "127.0.0.1");
+    return withAttribute(
+        text, "network-listener|iiop-listener|jmx-connector", "address", "127.0.0.1");
+  }
+
+  /** Sets an attribute of each element whose name matches a pattern. */
+  private static String withAttribute(String xml, String elements, String name, String value) {
+    String start = "<(?:" + elements + ")(?=[\\s/>])";
+    return xml.replaceAll("(" + start + "[^>]*?)\\s" + name + "=\"[^\"]*\"", "$1")
+        .replaceAll(start, "$0 " + name + "=\"" + value + "\"");
   }
 
   @Override
