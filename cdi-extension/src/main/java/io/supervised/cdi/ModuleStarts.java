@@ -145,6 +145,9 @@ final class ModuleStarts {
   /** Called when the archive of this library has started. */
   synchronized void initialized() {
     prepare();
+    if (runtime.supervisor().hasJoined()) {
+      return;
+    }
     awaited.stream()
         .map(Class::getName)
         .sorted()

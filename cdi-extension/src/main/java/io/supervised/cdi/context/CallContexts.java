@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -241,6 +242,11 @@ public final class CallContexts {
     @Override
     public boolean needsCallerThread() {
       return requests.isActive();
+    }
+
+    @Override
+    public Executor currentModule() {
+      return contexts.currentModule();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public final class ApplicationContexts implements Executor {
   @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
   private final ThreadLocal<@Nullable Boolean> applied = new ThreadLocal<>();
 
-  /** Finds the modules, if this thread deploys an EAR. Warns if that fails, and the beans are in several of them. */
+  /** Finds the modules, if this thread deploys an EAR. Warns if that fails, and the beans are in several of them, and of their ignored settings. */
   public void findModules(ClassLoader application, Collection<Class<?>> supervised) {
     Set<ClassLoader> loaders =
         supervised.stream().map(Class::getClassLoader).collect(toCollection(HashSet::new));
@@ -57,6 +58,9 @@ public final class ApplicationContexts implements Executor {
             "The server does not list the modules of the application", otherRelease);
       }
     }
+    ModuleSettings.ignored(
+            application, ear.modules().stream().map(ModuleContexts::module).toList())
+        .forEach(ServerLog.LOG::settingsIgnored);
   }
 
   void useModules(List<EarModule> modules, Collection<Class<?>> supervised) {
@@ -112,7 +116,7 @@ public final class ApplicationContexts implements Executor {
   /** Waits until the module of a bean is ready, for as long as the condition holds. */
   public void awaitModule(Class<?> bean, BooleanSupplier mayWait) throws InterruptedException {
     Optional<ModuleContexts> owner = ear.ownerOf(bean);
-    while (!(startEnded.getAsBoolean() && owner.map(ModuleContexts::hasNames).orElse(true))
+    while (!(startEnded.getAsBoolean() && owner.map(ModuleContexts::isReady).orElse(true))
         && mayWait.getAsBoolean()) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS); // no event marks the binding of a name
     }
@@ -176,6 +180,32 @@ public final class ApplicationContexts implements Executor {
         task.run();
       } finally {
         applied.set(outer);
+      }
+    };
+  }
+
+  /**
+   * Returns an executor that runs tasks on its caller's thread, with the JNDI names and the class loader of the EAR's module that the
+   * current thread is in. It leaves transactions and users alone, and runs a task even if the server refuses the module.
+   */
+  public Executor currentModule() {
+    EarModule module = ear.ofThisThread().orElse(null);
+    if (module == null) {
+      return Runnable::run;
+    }
+    return task -> {
+      AtomicBoolean begun = new AtomicBoolean();
+      try {
+        module.enter(() -> {
+          begun.set(true);
+          task.run();
+        });
+      } catch (RuntimeException failed) {
+        if (begun.get()) {
+          throw failed;
+        }
+        ExtensionLog.LOG.debug("the server refuses the application's contexts", failed);
+        task.run();
       }
     };
   }

@@ -18,6 +18,7 @@ final class EarContexts {
     modules = all.stream()
         .sorted(
             Comparator.comparing((EarModule module) -> supervised.stream().noneMatch(module::has))
+                .thenComparingInt(EarModule::position)
                 .thenComparing(module -> !module.web())
                 .thenComparing(EarModule::name))
         .map(ModuleContexts::new)
@@ -32,6 +33,13 @@ final class EarContexts {
   /** The module in which the node and the beans of the libraries run; empty outside an EAR. */
   Optional<ModuleContexts> main() {
     return main;
+  }
+
+  /** The module whose JNDI names this thread has. The class loader does not tell, since Open Liberty wraps and shares it. */
+  Optional<EarModule> ofThisThread() {
+    return main.flatMap(any -> ServerContexts.moduleName())
+        .flatMap(name -> modules.stream().filter(each -> each.isBoundAs(name)).findFirst())
+        .map(ModuleContexts::module);
   }
 
   /** Empty for the class of a library. */

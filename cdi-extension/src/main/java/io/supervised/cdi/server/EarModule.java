@@ -3,6 +3,7 @@ package io.supervised.cdi.server;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -10,22 +11,32 @@ import java.util.function.Supplier;
  * A WAR or EJB jar of an EAR. No standard API lists the modules or enters one of them, so each server has an adapter.
  *
  * @param name its file name
+ * @param position its place in the order of the start, or {@link #UNORDERED}
  * @param contains whether a class of its loader belongs to it, since EJB jars may share the loader of the libraries
  * @param naming runs a task on its caller's thread, with the JNDI names of the module
  * @param binding binds these names before the server would, and returns what releases them
+ * @param injectable whether its session beans can be injected, once its names are bound
  */
 record EarModule(
     String name,
     boolean web,
+    int position,
     ClassLoader loader,
     Predicate<Class<?>> contains,
     Executor naming,
-    Supplier<Runnable> binding) {
+    Supplier<Runnable> binding,
+    BooleanSupplier injectable) {
 
-  /** A module whose names only the server binds. */
+  static final int UNORDERED = Integer.MAX_VALUE;
+
+  /** An unordered module whose names only the server binds. */
   EarModule(
       String name, boolean web, ClassLoader loader, Predicate<Class<?>> contains, Executor naming) {
-    this(name, web, loader, contains, naming, () -> () -> {});
+    this(name, web, UNORDERED, loader, contains, naming, () -> () -> {}, () -> true);
+  }
+
+  static int positionIn(List<String> order, String name) {
+    return order.contains(name) ? order.indexOf(name) : UNORDERED;
   }
 
   /**

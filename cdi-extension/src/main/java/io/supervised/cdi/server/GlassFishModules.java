@@ -41,8 +41,11 @@ final class GlassFishModules {
         .map(GlassFishModules::nameOf)
         .filter(jar -> supervised.stream().anyMatch(bean -> isIn(jar, bean)))
         .forEach(ServerLog.LOG::ejbJarIsLibrary);
+    List<String> order = ear.call("isInitializeInOrder").as(Boolean.class)
+        ? bundles(ear, "war").map(GlassFishModules::nameOf).toList()
+        : List.of();
     return bundles(ear, "war")
-        .map(bundle -> module(bundle, invocations, deploying.call("clone")))
+        .map(bundle -> module(bundle, order, invocations, deploying.call("clone")))
         .toList();
   }
 
@@ -63,8 +66,7 @@ final class GlassFishModules {
   }
 
   private static EarModule module(
-      ServerObject bundle, ServerObject invocations, ServerObject template) {
-
+      ServerObject bundle, List<String> order, ServerObject invocations, ServerObject template) {
     template.call(
         "setComponentId",
         bundle
@@ -83,7 +85,14 @@ final class GlassFishModules {
     };
     ClassLoader loader = bundle.call("getClassLoader").as(ClassLoader.class);
     return new EarModule(
-        nameOf(bundle), true, loader, type -> true, naming, () -> bind(bundle, loader));
+        nameOf(bundle),
+        true,
+        EarModule.positionIn(order, nameOf(bundle)),
+        loader,
+        type -> true,
+        naming,
+        () -> bind(bundle, loader),
+        () -> true);
   }
 
   /**

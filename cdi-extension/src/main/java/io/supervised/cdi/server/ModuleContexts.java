@@ -12,6 +12,7 @@ final class ModuleContexts {
   private final EarModule module;
   private volatile boolean announced;
   private volatile @Nullable Executor captured;
+  private volatile @Nullable String boundName;
   private @Nullable Runnable binding;
 
   ModuleContexts(EarModule module) {
@@ -75,14 +76,27 @@ final class ModuleContexts {
     captured = ApplicationContexts.ofThisThread().orElse(captured);
   }
 
+  /** Whether this is the value of its {@code java:module/ModuleName}, which a descriptor can choose. */
+  boolean isBoundAs(String name) {
+    if (boundName == null) {
+      module.enter(() -> ServerContexts.moduleName().ifPresent(found -> boundName = found));
+    }
+    return name.equals(boundName);
+  }
+
+  /** Whether a bean of the module can be injected with its resources and session beans. */
+  boolean isReady() {
+    return announced || (hasNames() && module.injectable().getAsBoolean());
+  }
+
   /** Whether the server has bound the JNDI names of the module. */
-  boolean hasNames() {
+  private boolean hasNames() {
     if (announced) {
       return true;
     }
     AtomicBoolean bound = new AtomicBoolean();
-    module.enter(() ->
-        bound.set(ServerContexts.hasModule() && (!module.web() || ServerContexts.hasComponent())));
+    module.enter(() -> bound.set(ServerContexts.moduleName().isPresent()
+        && (!module.web() || ServerContexts.hasComponent())));
     return bound.get();
   }
 }

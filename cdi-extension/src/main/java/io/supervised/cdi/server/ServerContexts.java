@@ -77,21 +77,21 @@ final class ServerContexts {
 
   /** Whether the current thread has the JNDI names of a component. */
   static boolean hasComponent() {
-    return isBound("java:comp/env");
+    return find("java:comp/env").isPresent();
   }
 
-  /** Whether the current thread has the JNDI names of a module. */
-  static boolean hasModule() {
-    return isBound("java:module/ModuleName");
+  /** Empty unless the current thread has the JNDI names of a module. */
+  static Optional<String> moduleName() {
+    return find("java:module/ModuleName").map(Object::toString);
   }
 
   @SuppressWarnings("BanJNDI") // the names are constants of the specification
-  private static boolean isBound(String name) {
+  private static Optional<Object> find(String name) {
     try {
-      return new InitialContext().lookup(name) != null;
+      return Optional.ofNullable(new InitialContext().lookup(name));
     } catch (NamingException | RuntimeException notThere) {
       ExtensionLog.LOG.tracef(notThere, "no %s", name);
-      return false;
+      return Optional.empty();
     }
   }
 

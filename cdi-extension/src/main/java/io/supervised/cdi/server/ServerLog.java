@@ -3,6 +3,7 @@ package io.supervised.cdi.server;
 import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
+import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -81,4 +82,20 @@ interface ServerLog extends BasicLogger {
           "The node starts before the module %s, whose children lack its JNDI names and persistence units until it has"
               + " started. Call them from a servlet listener of that module, or later")
   void notBoundEarly(String module, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7028,
+      value =
+          "The node ignores these settings of the module %s, because it belongs to the whole EAR: %s. Move them to"
+              + " META-INF/microprofile-config.properties in a jar of the lib folder, or to the server's configuration")
+  void settingsIgnored(String module, Set<String> keys);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7029,
+      value =
+          "The configuration of the module %s cannot be read. Check that it has no supervised.* settings, which the"
+              + " node of an EAR would ignore")
+  void settingsUnreadable(String module, @Cause Throwable cause);
 }

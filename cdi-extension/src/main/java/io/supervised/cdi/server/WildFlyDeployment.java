@@ -38,14 +38,57 @@ final class WildFlyDeployment {
         .call("getSetupActions", part)
         .elements()
         .toList();
-    return new EarModule(name, name.endsWith(".war"), loader, type -> true, task -> {
+    Executor naming = task -> {
       actions.forEach(action -> action.call("setup", Map.of()));
       try {
         task.run();
       } finally {
         actions.forEach(action -> action.call("teardown", Map.of()));
       }
-    });
+    };
+    List<ServerObject> views = viewsOf(part);
+    boolean web = name.endsWith(".war");
+    // CDI starts a jar without enterprise beans with the libraries, whatever its place.
+    int position =
+        web || !views.isEmpty() ? EarModule.positionIn(order(), name) : EarModule.UNORDERED;
+    return new EarModule(
+        name,
+        web,
+        position,
+        loader,
+        type -> true,
+        naming,
+        () -> () -> {},
+        () -> views.stream().allMatch(server::isUp));
+  }
+
+  /** The modules of the descriptor, if it has {@code initialize-in-order}. */
+  private List<String> order() {
+    ServerObject keys = server.classOf("org.jboss.as.ee", "org.jboss.as.ee.structure.Attachments");
+    ServerObject ear = unit.call("getAttachment", keys.field("EAR_METADATA"));
+    if (ear.target() == null || !ear.call("getInitializeInOrder").as(Boolean.class)) {
+      return List.of();
+    }
+    return ear.call("getModules")
+        .elements()
+        .map(module -> module.call("getFileName").as(String.class))
+        .toList();
+  }
+
+  /** The names of the services that an injection of the module's session beans reads. They do not wait for {@code @Startup} beans. */
+  private List<ServerObject> viewsOf(ServerObject part) {
+    return part.call("getAttachment", componentKey("EE_MODULE_DESCRIPTION"))
+        .call("getComponentDescriptions")
+        .elements()
+        .flatMap(component -> component.call("getViews").elements())
+        .map(view -> view.call("getServiceName"))
+        .toList();
+  }
+
+  private ServerObject componentKey(String name) {
+    return server
+        .classOf("org.jboss.as.ee", "org.jboss.as.ee.component.Attachments")
+        .field(name);
   }
 
   /**
@@ -53,8 +96,7 @@ final class WildFlyDeployment {
    * calls of a {@code @Startup} bean. Any other call of a session bean waits until all {@code @Startup} beans have ended.
    */
   Executor asPartOfStart() {
-    ServerObject keys = server.classOf("org.jboss.as.ee", "org.jboss.as.ee.component.Attachments");
-    ServerObject countdown = unit.call("getAttachment", keys.field("STARTUP_COUNTDOWN"));
+    ServerObject countdown = unit.call("getAttachment", componentKey("STARTUP_COUNTDOWN"));
     Executor entering = task -> {
       ServerObject outer = countdown.call("enter");
       try {

@@ -81,6 +81,12 @@ final class WildFlyServices {
     return new ServerObject(container).call("getRequiredService", name).call("getValue");
   }
 
+  boolean isUp(ServerObject name) {
+    ServerObject service = new ServerObject(container).call("getService", name);
+    return service.target() != null
+        && service.call("getState").as(Enum.class).name().equals("UP");
+  }
+
   ServerObject classOf(String module, String name) {
     return ServerObject.type(name, Reflection.unchecked(() -> module(modules, module)));
   }

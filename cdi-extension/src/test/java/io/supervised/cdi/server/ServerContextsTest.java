@@ -10,6 +10,8 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jboss.modules.ModuleClassLoader;
@@ -114,6 +116,54 @@ class ServerContextsTest {
     assertThat(contexts.in(String.class, () -> current).application()).isEqualTo("office.war");
   }
 
+  @Test
+  void a_library_runs_in_the_first_module_of_an_ordered_ear() throws Exception {
+    contexts.useModules(
+        List.of(
+            ordered(module("shop.war", Shop.class), 1, () -> true),
+            ordered(module("stock.jar", Stock.class), 0, () -> true)),
+        List.of(Shop.class, Stock.class));
+
+    assertThat(contexts.in(String.class, () -> current).application()).isEqualTo("stock.jar");
+  }
+
+  @Test
+  void a_child_waits_until_the_session_beans_of_its_module_can_be_injected() throws Exception {
+    AtomicInteger waits = new AtomicInteger();
+    contexts.useModules(
+        List.of(ordered(module("stock.jar", Stock.class), 0, () -> waits.get() > 0)),
+        List.of(Stock.class));
+
+    contexts.awaitModule(Stock.class, () -> waits.incrementAndGet() < 3);
+
+    assertThat(waits).hasValue(1);
+  }
+
+  @Test
+  void a_stage_runs_in_the_module_of_its_caller() throws Exception {
+    contexts.useModules(
+        List.of(module("shop.war", Shop.class), module("office.war", Office.class)),
+        List.of(Office.class));
+    List<String> seen = new ArrayList<>();
+
+    contexts.in(Shop.class, contexts::currentModule).execute(() -> seen.add(current.application()));
+    contexts.currentModule().execute(() -> seen.add(current.application()));
+
+    assertThat(seen).containsExactly("shop.war", "another");
+  }
+
+  private static EarModule ordered(EarModule module, int position, BooleanSupplier injectable) {
+    return new EarModule(
+        module.name(),
+        module.web(),
+        position,
+        module.loader(),
+        module.contains(),
+        module.naming(),
+        module.binding(),
+        injectable);
+  }
+
   private interface Shop {}
 
   private interface Office {}
@@ -125,10 +175,12 @@ class ServerContextsTest {
         name, name.endsWith(".war"), getClass().getClassLoader(), bean::equals, task -> {
           Invocation outer = current;
           current = new Invocation(name, new ArrayList<>());
+          TestNaming.bind("java:module/ModuleName", name);
           try {
             task.run();
           } finally {
             current = outer;
+            TestNaming.bind("java:module/ModuleName", outer.application());
           }
         });
   }

@@ -133,8 +133,9 @@ public record CallRouter(
       if (thrown instanceof NoSuchChildException && sender.plans().isUndiscovered(type)) {
         throw new NoSuchChildException(
             thrown.getMessage() + ". " + CallLog.LOG.undiscovered(type.getName()));
-      } else if (mayBeTimeout(thrown) && StartupCode.isSessionBean()) {
-        CallLog.LOG.startupBeanUnanswered(child);
+      } else if (mayBeTimeout(thrown)
+          && (StartupCode.isSessionBean() || StartupCode.isServletListener())) {
+        CallLog.LOG.startupCallUnanswered(child);
       }
       throw thrown;
     } finally {
@@ -146,10 +147,11 @@ public record CallRouter(
     }
   }
 
-  /** The subclasses have other reasons. */
+  /** The subclasses have other reasons. A child that calls back a starting singleton waits for its lock. */
   private static boolean mayBeTimeout(Throwable thrown) {
     return thrown.getClass() == NotExecutedException.class
-        || thrown.getClass() == OutcomeUnknownException.class;
+        || thrown.getClass() == OutcomeUnknownException.class
+        || thrown.getClass().getName().equals("jakarta.ejb.ConcurrentAccessTimeoutException");
   }
 
   private Attempt begin(OutgoingCall request, Class<?> type, Method method) {
@@ -190,6 +192,9 @@ public record CallRouter(
   CompletableFuture<@Nullable Object> callAsync(
       OutgoingCall request, Class<?> type, Method method, UnaryOperator<@Nullable Object> mapping) {
     String child = request.child();
+    Executor module = LocalCallContext.isInternal(child)
+        ? Runnable::run
+        : sender.local().propagation().currentModule();
     CallTimer timer = CallTimer.begin();
     Attempt attempt = begin(request, type, method);
     PendingCall call;
@@ -203,8 +208,9 @@ public record CallRouter(
     }
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unused = call.outcome()
-        .whenComplete((outcome, never) -> callbacks.execute(() -> attempt.continueWith(
-            () -> CallSender.complete(result, () -> mapping.apply(resultOf(outcome, attempt))))));
+        .whenComplete((outcome, never) ->
+            callbacks.execute(() -> module.execute(() -> attempt.continueWith(() ->
+                CallSender.complete(result, () -> mapping.apply(resultOf(outcome, attempt)))))));
     var unusedAtEnd = result.whenComplete((value, failed) -> {
       recordCompletion(timer, child, method, failed);
       if (result.isCancelled()) {

@@ -4,6 +4,7 @@ import io.supervised.engine.child.commit.CallCommit.Body;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,11 @@ public interface ContextPropagation {
    */
   default boolean needsCallerThread() {
     return false;
+  }
+
+  /** Returns an executor that runs each task on its caller's thread, in the module of an EAR that the current thread is in. */
+  default Executor currentModule() {
+    return Runnable::run;
   }
 
   /**

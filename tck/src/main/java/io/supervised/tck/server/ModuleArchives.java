@@ -14,6 +14,7 @@ import io.supervised.tck.modules.stock.Storeman;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import io.supervised.tck.modules.setting.ModuleSetting;
 import java.util.stream.Stream;
 
 /** Packs applications whose modules have different values for the same names. */
@@ -38,7 +39,7 @@ final class ModuleArchives {
   private static final String WEB_XML = """
       <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="5.0">
         <env-entry>
-          <env-entry-name>module</env-entry-name>
+          <env-entry-name>owner</env-entry-name>
           <env-entry-type>java.lang.String</env-entry-type>
           <env-entry-value>NAME</env-entry-value>
         </env-entry>
@@ -64,10 +65,15 @@ final class ModuleArchives {
 
   private final boolean inOrder;
   private final boolean onlyWars;
+  private final boolean injectsSettings;
+  private final String main;
 
   /** Modules that start in order share one persistence unit, because WildFly cannot inject that of a later module into any CDI bean. */
   ModuleArchives(Path folder, List<Path> libraries, Server server, boolean inOrder) {
     this.onlyWars = server.separatesOnlyWars();
+    this.injectsSettings = server.injectsSettings();
+    String first = onlyWars ? "shop" : "stock";
+    this.main = inOrder && server.revealsModuleOrder() ? first : "office";
     this.inOrder = inOrder;
     this.folder = ServerFiles.made(folder);
     this.libraries = libraries;
@@ -96,6 +102,9 @@ final class ModuleArchives {
           Logbook.class, Resident.class, ModuleNames.class, ShopChild.class, Storeman.class)) {
         addClass(out, CLASSES, type);
       }
+      if (!injectsSettings) {
+        addClass(out, CLASSES, ModuleSetting.class);
+      }
       Archives.addAll(libraries, "WEB-INF/lib/", out);
     }
     return war;
@@ -122,7 +131,11 @@ final class ModuleArchives {
     Path jar = folder.resolve("library.jar");
     try (JarFileWriter out = new JarFileWriter(jar)) {
       Archives.add("META-INF/beans.xml", BEANS_XML, out);
-      Archives.add(CONFIG, "supervised.cluster.name=" + cluster + "\nonly-wars=" + onlyWars, out);
+      Archives.add(
+          CONFIG,
+          "supervised.cluster.name=" + cluster + "\nonly-wars=" + onlyWars + "\nmain-module="
+              + main,
+          out);
       if (inOrder) {
         addUnit(out, "", "stock", "shop", "office");
       }
@@ -149,7 +162,8 @@ final class ModuleArchives {
   private Path war(String name, List<Class<?>> packages) throws IOException {
     Path war = folder.resolve(name + ".war");
     try (JarFileWriter out = new JarFileWriter(war)) {
-      describeWar(out, name, "config_ordinal=110"); // a WAR also sees the file of the EJB jar
+      // A WAR also sees the file of the EJB jar. The node must report the setting as ignored.
+      describeWar(out, name, "config_ordinal=110\nsupervised.cluster.name=ignored");
       addPackages(out, CLASSES, packages);
     }
     return war;

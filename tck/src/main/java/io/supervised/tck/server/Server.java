@@ -42,6 +42,16 @@ public interface Server {
     return false;
   }
 
+  /** Whether {@code initialize-in-order} decides in which module the beans of an EAR's libraries run. */
+  default boolean revealsModuleOrder() {
+    return true;
+  }
+
+  /** Whether it injects a {@code @ConfigProperty}, as it is set up here. */
+  default boolean injectsSettings() {
+    return true;
+  }
+
   /** Whether it has one configuration for a whole EAR, and no context for the CDI beans of an EJB jar. */
   default boolean separatesOnlyWars() {
     return false;

@@ -30,9 +30,13 @@ record ModuleScenario(ServerCluster cluster, Server server) {
     try (Deployed leaving = new Deployed(cluster, first, ear)) {
       leaving.awaitChildren("start", "timer"); // no request has started the node
       leaving.assertVisit(1);
+      assertThat(first.said())
+          .containsPattern("SUPV07028.*office.war")
+          .containsPattern("SUPV07028.*shop.war.*supervised.cluster.name");
       try (Deployed staying = new Deployed(cluster, second, ear)) {
         staying.await(List.of("shop: node event"));
         staying.assertVisit(2);
+        staying.await(List.of("shop: stage"));
         leaving.await(List.of("shop: node event", "shop: cluster-wide event"));
         leaving.undeploy();
         leaving.awaitChildren("call", "stop");
@@ -48,8 +52,10 @@ record ModuleScenario(ServerCluster cluster, Server server) {
   /** Each application runs alone, so that its children start with it. The second node uses the server's executor. */
   void callEarly(ServerNode first, ServerNode second) throws IOException {
     long ports = Ports.open(cluster.transportPort());
-    callEarly(first, cluster.archives().modules(server, false).earWithEarlyCalls());
-    callEarly(first, cluster.archives().modules(server, true).earWithEarlyCalls());
+    if (!server.limits().containsKey(Check.EAR)) {
+      callEarly(first, cluster.archives().modules(server, false).earWithEarlyCalls());
+      callEarly(first, cluster.archives().modules(server, true).earWithEarlyCalls());
+    }
     callEarly(second, cluster.archives().modules(server, false).warWithEarlyCalls());
     awaitPorts(ports);
   }

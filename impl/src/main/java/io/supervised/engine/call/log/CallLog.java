@@ -52,10 +52,11 @@ public interface CallLog extends BasicLogger {
   @Message(
       id = 7083,
       value =
-          "A @Startup session bean has received no answer from child '%s'. If that child calls a session bean, a server"
-              + " such as Open Liberty blocks it until all @Startup beans have ended. Call the child in a servlet listener, or in an"
-              + " @Asynchronous method without waiting for it")
-  void startupBeanUnanswered(String child);
+          "A @Startup session bean or a servlet listener has received no result from child '%s'. The child's start counts"
+              + " against the deadline, so a slow one needs a longer @Deadline on the method. A child cannot call back the @Startup"
+              + " bean that waits for it, and on Open Liberty no other session bean either. Call such a child in a servlet listener,"
+              + " or in an @Asynchronous method without waiting for it")
+  void startupCallUnanswered(String child);
 
   @Message(
       id = 174,

@@ -3,7 +3,7 @@ package io.supervised.tck.modules.library;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 
-/** Runs in the first WAR by name, although the descriptor lists that last. */
+/** Runs in the first WAR by name, although the descriptor lists that last, unless the modules start in order. */
 @Supervised
 public class LibraryChild extends Resident {
 
@@ -11,7 +11,7 @@ public class LibraryChild extends Resident {
   int visits;
 
   public LibraryChild() {
-    super("library", "office");
+    super("library", ModuleNames.mainModule());
   }
 
   public int visit() {

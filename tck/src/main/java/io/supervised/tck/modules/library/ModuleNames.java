@@ -32,6 +32,11 @@ public final class ModuleNames {
         .orElse(false);
   }
 
+  /** The module in which the beans of the libraries are expected. */
+  public static String mainModule() {
+    return ConfigProvider.getConfig().getValue("main-module", String.class);
+  }
+
   public static void requireSetting(String module, String value) {
     if (!onlyWarsAreSeparate()) {
       require(module, "the configuration", value);

@@ -19,7 +19,7 @@ public class OfficeChild extends Resident {
   @PersistenceUnit(unitName = "own")
   EntityManagerFactory unit;
 
-  @Resource(name = "module")
+  @Resource(name = "owner")
   String resource;
 
   public OfficeChild() {

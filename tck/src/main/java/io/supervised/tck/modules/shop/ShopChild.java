@@ -24,7 +24,7 @@ public class ShopChild extends Resident {
   @PersistenceUnit(unitName = "own")
   EntityManagerFactory unit;
 
-  @Resource(name = "module")
+  @Resource(name = "owner")
   String resource;
 
   public ShopChild() {

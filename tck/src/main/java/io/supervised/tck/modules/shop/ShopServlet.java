@@ -1,7 +1,10 @@
 package io.supervised.tck.modules.shop;
 
+import io.supervised.Child;
 import io.supervised.event.ClusterWide;
+import io.supervised.tck.lifetime.Logbook;
 import io.supervised.tck.modules.library.LibraryChild;
+import io.supervised.tck.modules.library.ModuleNames;
 import io.supervised.tck.modules.stock.StockChild;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
@@ -24,6 +27,9 @@ public class ShopServlet extends HttpServlet {
   StockChild stock;
 
   @Inject
+  Child<StockChild> stockReference;
+
+  @Inject
   LibraryChild library;
 
   @Inject
@@ -36,6 +42,9 @@ public class ShopServlet extends HttpServlet {
     shop.call();
     stock.call();
     library.call();
+    var unused = stockReference
+        .callAsync(StockChild::call)
+        .thenRun(() -> Logbook.record("shop: stage", () -> ModuleNames.requireThreadIn("shop")));
     ShopChild.Visit visit = shop.visit();
     visits.fire(visit);
     response.getWriter().print(List.of(visit.number(), stock.visit(), library.visit()));

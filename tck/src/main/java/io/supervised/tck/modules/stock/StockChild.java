@@ -23,7 +23,7 @@ public class StockChild extends Resident {
   String resource;
 
   public StockChild() {
-    super("stock", ModuleNames.onlyWarsAreSeparate() ? "office" : "stock");
+    super("stock", ModuleNames.onlyWarsAreSeparate() ? ModuleNames.mainModule() : "stock");
   }
 
   @Override

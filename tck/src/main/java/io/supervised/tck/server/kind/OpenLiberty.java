@@ -51,6 +51,11 @@ final class OpenLiberty implements ApplicationServer {
   }
 
   @Override
+  public boolean revealsModuleOrder() {
+    return false;
+  }
+
+  @Override
   public boolean blocksSessionBeansDuringStart() {
     return true;
   }

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /** Apache TomEE plume, which has CDI 3.0. */
 final class TomEe implements ApplicationServer {
 
-  private static final String NEEDS_EAR = "not tested: the test needs an EAR";
-
   private static final String VERSION = "9.0.0";
 
   @Override
@@ -50,14 +48,17 @@ final class TomEe implements ApplicationServer {
         Check.EXECUTOR,
         "`java:comp/DefaultManagedExecutorService` is not bound during application startup",
         Check.MODULES,
-        NEEDS_EAR,
-        Check.EARLY_CALLS,
-        NEEDS_EAR,
+        "not tested: the test needs an EAR",
         Check.EAR,
         "the server scans all EAR libraries and cannot read the Java 21 classes in"
             + " Infinispan; put the library into the WAR",
         Check.SERVER_WIDE,
         "an older smallrye-common in the server's `lib` takes precedence; put the library into the WAR");
+  }
+
+  @Override
+  public boolean injectsSettings() {
+    return false;
   }
 
   @Override
