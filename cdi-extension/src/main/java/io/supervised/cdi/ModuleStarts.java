@@ -2,6 +2,8 @@ package io.supervised.cdi;
 
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationContexts;
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Waits;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -13,7 +15,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
 
 /**
@@ -107,8 +112,25 @@ final class ModuleStarts {
   void validated() {
     ApplicationContexts contexts = runtime.contexts();
     contexts.captureEarly();
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
     if (contexts.isEar() || contexts.areCaptured()) {
       runtime.startWhenNeeded(this::startEarly);
+    } else if (loader != null && loader.getClass().getName().startsWith("org.apache.tomee.")) {
+      runtime.startWhenNeeded(start -> startOnOwnThread(start, loader));
+    }
+  }
+
+  /** A starting TomEE has no contexts that would suspend the caller's transaction. It finds JNDI names by the class loader. */
+  private void startOnOwnThread(Runnable start, ClassLoader loader) {
+    if (Thread.holdsLock(this)) {
+      return;
+    }
+    ThreadFactory threads = DaemonThreads.factory("supervised-early-start", loader);
+    try {
+      Waits.join(CompletableFuture.runAsync(
+          () -> startEarly(start), task -> threads.newThread(task).start()));
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
     }
   }
 

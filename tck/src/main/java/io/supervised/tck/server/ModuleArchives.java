@@ -7,6 +7,7 @@ import io.supervised.tck.modules.library.ModuleNames;
 import io.supervised.tck.modules.library.Resident;
 import io.supervised.tck.modules.listener.ShopListener;
 import io.supervised.tck.modules.office.OfficeChild;
+import io.supervised.tck.modules.setting.ModuleSetting;
 import io.supervised.tck.modules.shop.ShopChild;
 import io.supervised.tck.modules.startup.Opening;
 import io.supervised.tck.modules.stock.StockChild;
@@ -14,7 +15,6 @@ import io.supervised.tck.modules.stock.Storeman;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import io.supervised.tck.modules.setting.ModuleSetting;
 import java.util.stream.Stream;
 
 /** Packs applications whose modules have different values for the same names. */

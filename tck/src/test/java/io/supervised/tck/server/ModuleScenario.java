@@ -18,6 +18,10 @@ record ModuleScenario(ServerCluster cluster, Server server) {
   private static final Pattern BEFORE_ITS_WAR = Pattern.compile(
       "(library: \\w+|shop: node event) failed: javax.naming.*java:module/ModuleName.*");
 
+  /** TomEE gives the threads of the node no names while {@code @Startup} beans run. */
+  private static final Pattern BEFORE_TOMCAT = Pattern.compile(
+      "shop: \\w+ failed: javax.naming.NameNotFoundException: Name \\[.*] is not bound in this Context.*");
+
   /** Whether a line of a logbook is one that this scenario checks itself. */
   static boolean isOwn(String line) {
     return STEP.matcher(line).find();
@@ -82,6 +86,7 @@ record ModuleScenario(ServerCluster cluster, Server server) {
       List<String> failures = application
           .failures()
           .filter(BEFORE_ITS_WAR.asMatchPredicate().negate())
+          .filter(BEFORE_TOMCAT.asMatchPredicate().negate())
           .toList();
       if (server.blocksSessionBeansDuringStart()) {
         assertThat(failures).singleElement().asString().startsWith(BLOCKABLE);
