@@ -122,8 +122,12 @@ final class JavaSe implements Server {
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
     List<String> path = new ArrayList<>();
-    path.add(plan.archives().applicationJar("tck").toString());
-    path.add(plan.archives().libraryJar().toString());
+    // The next node packs these jars again while this one loads its classes.
+    for (Path jar :
+        List.of(plan.archives().applicationJar("tck"), plan.archives().libraryJar())) {
+      Path own = plan.folder().resolve(jar.getFileName());
+      path.add(Files.copy(jar, own, StandardCopyOption.REPLACE_EXISTING).toString());
+    }
     plan.archives().needed().forEach(jar -> path.add(jar.toString()));
     path.addAll(classPath());
     List<String> command = new ArrayList<>();
