@@ -77,12 +77,23 @@ final class WildFlyDeployment {
 
   /** The names of the services that an injection of the module's session beans reads. They do not wait for {@code @Startup} beans. */
   private List<ServerObject> viewsOf(ServerObject part) {
-    return part.call("getAttachment", componentKey("EE_MODULE_DESCRIPTION"))
+    ServerObject description = part.call("getAttachment", componentKey("EE_MODULE_DESCRIPTION"));
+    if (description.target() == null) {
+      return installedViewsOf(part);
+    }
+    return description
         .call("getComponentDescriptions")
         .elements()
         .flatMap(component -> component.call("getViews").elements())
         .map(view -> view.call("getServiceName"))
         .toList();
+  }
+
+  /** The server discards the description of a module once it has installed its services, which may precede the start of CDI. */
+  private List<ServerObject> installedViewsOf(ServerObject part) {
+    String components =
+        part.call("getServiceName").call("getCanonicalName").as(String.class) + ".component.";
+    return server.names(name -> name.startsWith(components) && name.contains(".VIEW."));
   }
 
   private ServerObject componentKey(String name) {

@@ -4,9 +4,11 @@ import io.supervised.engine.base.reflect.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and adds services of the service container of WildFly. Uses reflection, because an application cannot link the server's modules. */
@@ -79,6 +81,15 @@ final class WildFlyServices {
   ServerObject valueOf(String... service) {
     ServerObject name = new ServerObject(serviceName).call("of", (Object) service);
     return new ServerObject(container).call("getRequiredService", name).call("getValue");
+  }
+
+  /** The names of the installed services whose canonical names pass a test. */
+  List<ServerObject> names(Predicate<String> wanted) {
+    return new ServerObject(container)
+        .call("getServiceNames")
+        .elements()
+        .filter(name -> wanted.test(name.call("getCanonicalName").as(String.class)))
+        .toList();
   }
 
   boolean isUp(ServerObject name) {

@@ -80,6 +80,7 @@ record ModuleScenario(ServerCluster cluster, Server server) {
           "early: asynchronous method"));
       if (archive.toString().endsWith(".ear")) {
         application.assertVisit(1);
+        assertThat(node.said()).doesNotContain("SUPV07024");
       } else {
         application.awaitWar("shop");
       }
