@@ -50,9 +50,9 @@ public @interface DeliveryPolicy {
   /**
    * {@return how many deliveries of this bean may run at once on one node, at least 1} The limit covers the reminders of
    * its children, the reliable messages that they receive, and the observers of the durable events that they fire. A
-   * handler that returns a stage counts until that completes. The other deliveries wait without a thread, use up no
-   * attempt, and do not delay calls. Whatever the value, a node runs at most 400 for one bean, and fewer while other
-   * beans are busy, so that threads remain for calls.
+   * handler counts until its change is committed, and one that returns a stage until that completes. The other
+   * deliveries wait without a thread, use up no attempt, and do not delay calls. Whatever the value, a node runs at
+   * most 400 for one bean, and fewer while other beans are busy, so that threads remain for calls.
    */
   int maxConcurrent() default Integer.MAX_VALUE;
 }

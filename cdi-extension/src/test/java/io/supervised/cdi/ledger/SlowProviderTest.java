@@ -9,9 +9,13 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.OverloadedException;
+import io.supervised.ReadOnly;
 import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
+import io.supervised.engine.ArchiveProbe;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Committer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.Durable;
 import jakarta.annotation.PostConstruct;
@@ -99,6 +103,11 @@ class SlowProviderTest {
       return request().copy();
     }
 
+    @ReadOnly
+    public int documents() {
+      return documents;
+    }
+
     public int add(String document) {
       return ++documents;
     }
@@ -169,6 +178,42 @@ class SlowProviderTest {
     assertThat(REQUESTS).hasValue(3);
     provider.complete(null);
     awaitRequests(JOBS);
+  }
+
+  /** Otherwise the writes of all due children would queue up in front of those of the calls. */
+  @Test
+  void a_delivery_keeps_its_place_until_its_write_is_acknowledged() {
+    IntStream.range(0, JOBS).forEach(id -> jobs.get("written-" + id).start(Way.REMINDER));
+    awaitRequests(3);
+    HeldWrites writes = new HeldWrites(new AtomicInteger(), new CompletableFuture<>());
+    List<Committer.Observer> observers =
+        new ArchiveProbe(app.supervisor()).registry().committer().observers();
+    observers.add(writes);
+    try {
+      provider.complete(null);
+      await().atMost(SOON).until(() -> writes.count().get() >= 3);
+
+      assertThat(jobs.get("written-" + (JOBS - 1)).documents()).isZero();
+      assertThat(REQUESTS).hasValue(3);
+    } finally {
+      observers.remove(writes);
+      writes.released().complete(null);
+    }
+    awaitRequests(JOBS);
+  }
+
+  private record HeldWrites(AtomicInteger count, CompletableFuture<Void> released)
+      implements Committer.Observer {
+
+    @Override
+    public void begun(String key, ChildEntry entry) {}
+
+    @Override
+    public boolean holds(Runnable acknowledgement) {
+      count.incrementAndGet();
+      var unused = released.thenRun(acknowledgement);
+      return true;
+    }
   }
 
   @Test

@@ -70,6 +70,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
   private volatile @Nullable Slot slot; // of the background work that has the turn
   private boolean mayHoldReply; // of the call that has the turn
   private boolean slotOutlastsThread;
+  private @Nullable CompletionStage<WriteOutcome> writeInSlot;
   private String stageMethod = "?"; // the last one that returned a stage in its turn
 
   /** Creates an empty mailbox for the activation. */
@@ -198,8 +199,16 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     slot = taken;
     slotOutlastsThread = false;
     handle(work, true);
-    if (!slotOutlastsThread) {
+    CompletionStage<WriteOutcome> write = writeInSlot;
+    writeInSlot = null;
+    if (slotOutlastsThread) {
+      return;
+    } else if (write == null) {
       releaseSlot();
+    } else {
+      // The slot lasts until the write ends, or the writes of a burst would delay all calls.
+      slot = null;
+      var unused = write.whenComplete((outcome, failure) -> taken.release());
     }
   }
 
@@ -471,6 +480,9 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
 
   @Override
   public void commitBegan(CallMode mode, CompletionStage<WriteOutcome> write) {
+    if (slot != null && !mode.concurrent()) {
+      writeInSlot = write;
+    }
     RecentCalls counted = recent;
     if (counted != null
         && !(mode.pipelined() || mode.unit() || mode.concurrent())
