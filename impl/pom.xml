@@ -421,6 +421,9 @@
                 <include>io/supervised/engine/admin/Chromium*.class</include>
                 <include>io/supervised/engine/call/Cart*.class</include>
                 <include>io/supervised/engine/child/bean/Policies*.class</include>
+                <include>io/supervised/engine/cluster/GridInput*.class</include>
+                <include>io/supervised/engine/cluster/GridPartitions*.class</include>
+                <include>io/supervised/engine/node/NodePartition*.class</include>
                 <include>io/supervised/engine/node/RegistryInspector*.class</include>
                 <include>io/supervised/engine/registry/store/Intercepted*.class</include>
                 <include>io/supervised/engine/testing/*.class</include>

@@ -1,12 +1,8 @@
 package io.supervised.faults.combination.feature;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Keep;
-import io.supervised.NotExecutedException;
-import io.supervised.OutcomeUnknownException;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
 import io.supervised.faults.combination.bank.Bank;
@@ -17,13 +13,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Buyers debit a wallet before or after they call an overloaded stock. An order that was not executed has no debit. */
@@ -32,9 +23,7 @@ public final class NestedRefusals implements Feature {
   private static final Duration SERVICE = Duration.ofMillis(60);
   private static final Duration DEADLINE = SERVICE.multipliedBy(2);
 
-  private final AtomicInteger orders = new AtomicInteger();
-  private final Set<Integer> placed = ConcurrentHashMap.newKeySet();
-  private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
+  private final Tickets tickets = new Tickets();
 
   @SupervisedEntity(passivateAfter = "1s")
   public static class Buyer {
@@ -101,37 +90,11 @@ public final class NestedRefusals implements Feature {
   }
 
   private List<String> orderAtOnce(Bank bank) throws InterruptedException, ExecutionException {
-    Map<Integer, CompletableFuture<Integer>> calls = new TreeMap<>();
-    for (String id : BUYERS) {
-      int order = orders.incrementAndGet();
-      calls.put(
-          order,
-          bank.entities(Buyer.class)
-              .child(id)
-              .callAsync(buyer -> buyer.place(order))
-              .toCompletableFuture());
-    }
-    List<String> answers = new ArrayList<>();
-    for (Map.Entry<Integer, CompletableFuture<Integer>> call : calls.entrySet()) {
-      answers.add(answerTo(call.getKey(), call.getValue()));
-    }
-    return answers;
-  }
-
-  private String answerTo(int order, CompletableFuture<Integer> call)
-      throws InterruptedException, ExecutionException {
-    try {
-      call.get();
-      placed.add(order);
-      return order + " placed";
-    } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof NotExecutedException) {
-        refused.add(order);
-      } else if (!(failed.getCause() instanceof OutcomeUnknownException)) {
-        throw failed;
-      }
-      return order + " " + failed.getCause();
-    }
+    return tickets.sendAtOnce(
+        BUYERS.size(),
+        (place, order) -> bank.entities(Buyer.class)
+            .child(BUYERS.get(place))
+            .callAsync(buyer -> buyer.place(order)));
   }
 
   @Override
@@ -139,17 +102,11 @@ public final class NestedRefusals implements Feature {
     List<Integer> debits = BUYERS.stream()
         .flatMap(id -> audit.bank().entities(Wallet.class).get(id).debits().stream())
         .toList();
-    assertThat(debits)
-        .as("the debits of the orders from stock/s0")
-        .doesNotHaveDuplicates()
-        .noneMatch(refused::contains);
-    if (!audit.restored()) {
-      assertThat(placed).as("the placed orders from stock/s0").isSubsetOf(debits);
-    }
+    tickets.assertEffects("stock/s0", debits, audit);
   }
 
   @Override
   public Set<String> warnings() {
-    return Set.of("SUPV01782"); // calls that would have been late were refused
+    return Tickets.WARNINGS;
   }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Child;
 import io.supervised.Keep;
-import io.supervised.NotExecutedException;
-import io.supervised.OutcomeUnknownException;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
 import io.supervised.faults.combination.bank.Bank;
@@ -15,12 +13,8 @@ import io.supervised.faults.combination.run.Feature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -33,10 +27,7 @@ public final class Overload implements Feature {
   private static final Duration SERVICE = Duration.ofMillis(40);
   private static final Duration DEADLINE = SERVICE.multipliedBy(BURST / 2);
 
-  private final AtomicInteger tickets = new AtomicInteger();
-
-  /** Whether each ticket was served, if its caller has learned that. */
-  private final Map<Integer, Boolean> outcomes = new ConcurrentHashMap<>();
+  private final Tickets tickets = new Tickets();
 
   @SupervisedEntity(passivateAfter = "1s")
   public static class Desk {
@@ -66,32 +57,7 @@ public final class Overload implements Feature {
 
   private List<String> flood(Bank bank) throws InterruptedException, ExecutionException {
     Child<Desk> desk = bank.entities(Desk.class).child("d0").within(DEADLINE);
-    int first = tickets.getAndAdd(BURST);
-    List<CompletableFuture<Boolean>> calls = new ArrayList<>();
-    while (calls.size() < BURST) {
-      int ticket = first + calls.size();
-      calls.add(desk.callAsync(each -> each.serve(ticket)).toCompletableFuture());
-    }
-    List<String> answers = new ArrayList<>();
-    for (CompletableFuture<Boolean> call : calls) {
-      answers.add(answerTo(first + answers.size(), call));
-    }
-    return answers;
-  }
-
-  private String answerTo(int ticket, CompletableFuture<Boolean> call)
-      throws InterruptedException, ExecutionException {
-    try {
-      outcomes.put(ticket, call.get());
-      return ticket + " served";
-    } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof NotExecutedException) {
-        outcomes.put(ticket, false);
-      } else if (!(failed.getCause() instanceof OutcomeUnknownException)) {
-        throw failed;
-      }
-      return ticket + " " + failed.getCause().getClass().getSimpleName();
-    }
+    return tickets.sendAtOnce(BURST, (place, ticket) -> desk.callAsync(each -> each.serve(ticket)));
   }
 
   @Override
@@ -101,16 +67,12 @@ public final class Overload implements Feature {
             .collect(Collectors.groupingBy(ticket -> ticket / BURST))
             .values())
         .as("the bursts at desk/d0")
-        .allSatisfy(burst -> assertThat(burst).isSorted().doesNotHaveDuplicates());
-    outcomes.forEach((ticket, answered) -> {
-      if (!answered || !audit.restored()) {
-        assertThat(served.contains(ticket)).as("desk/d0 has served " + ticket).isEqualTo(answered);
-      }
-    });
+        .allSatisfy(burst -> assertThat(burst).isSorted());
+    tickets.assertEffects("desk/d0", served, audit);
   }
 
   @Override
   public Set<String> warnings() {
-    return Set.of("SUPV01782"); // calls that would have been late were refused
+    return Tickets.WARNINGS;
   }
 }

@@ -9,7 +9,6 @@ import io.supervised.engine.testing.TestPorts;
 import io.supervised.faults.combination.bank.Account;
 import io.supervised.faults.combination.bank.Bank;
 import io.supervised.faults.combination.bank.Witness;
-import io.supervised.launcher.TimeFactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,12 +26,13 @@ import java.util.stream.Stream;
 public final class Cluster implements AutoCloseable {
   public static final int NODES = 3;
 
-  // All clusters use the same ports, so they run one after the other.
+  // All clusters of a JVM use the same ports, so they run one after the other.
   static final int PORT = TestPorts.draw();
   static final int ADMIN_PORT = TestPorts.draw();
 
   private final Plan plan;
   private final History history;
+  private final Phases phases;
   private final Witness witness;
   private final Path folder;
   private final Database database;
@@ -43,9 +42,11 @@ public final class Cluster implements AutoCloseable {
   private final List<Server> serving = new ArrayList<>(); // guarded by this
   private Class<? extends Account> release = Account.class;
 
-  Cluster(Plan plan, History history, Witness witness, Path parent) throws IOException {
+  Cluster(Plan plan, History history, Phases phases, Witness witness, Path parent)
+      throws IOException {
     this.plan = plan;
     this.history = history;
+    this.phases = phases;
     this.witness = witness;
     this.folder = Files.createTempDirectory(parent, "bank");
     this.database = new Database(plan.store());
@@ -85,13 +86,14 @@ public final class Cluster implements AutoCloseable {
         .findFirst()
         .orElseThrow();
     history.starts(name, release.getSimpleName());
-    AtomicBoolean dead = new AtomicBoolean();
+    ProcessState process = new ProcessState();
     Server.Resources resources = new Server.Resources(
-        new Bank.Installation(release, plan.work(), witness, dead::get, externals),
-        database.sourceFor(dead::get));
+        new Bank.Installation(release, plan.work(), witness, process::isDead, externals),
+        database.sourceFor(process, plan.delays("database " + name)));
     Server server = new Server(
         name,
-        dead,
+        process,
+        plan.delays("frames " + name),
         Application.start(
             PORT,
             settings(name),
@@ -122,15 +124,16 @@ public final class Cluster implements AutoCloseable {
     settings.put("supervised.node.name", name);
     settings.put("supervised.admin.port", Integer.toString(ADMIN_PORT));
     settings.put("supervised.admin.token", BackupCluster.TOKEN);
-    settings.put("supervised.call.deadline", Timing.DEADLINE.toString());
-    settings.put("supervised.lease.duration", TimeFactor.seconds(6).toString());
+    settings.put("supervised.lease.duration", Timing.LEASE.toString());
     settings.put("supervised.shutdown.drain-timeout", Timing.PATIENCE.toString());
     settings.put("supervised.node.child-stop-timeout", Timing.PATIENCE.toString());
     settings.put("supervised.restart.backoff-max", "500ms");
     settings.put("supervised.memory.limit", "off");
     settings.put("supervised.call.stuck-after", Timing.PATIENCE.toString());
     if (plan.store() != Store.MEMORY) {
-      settings.put("supervised.store.timeout", Timing.DEADLINE.toSeconds() / 4 + "s");
+      settings.put(
+          "supervised.store.timeout",
+          plan.deadline().dividedBy(2).minusMillis(1).toString());
       settings.put("supervised.store.on-failure", plan.store().isStrict() ? "refuse" : "continue");
       settings.putAll(
           plan.store().isDatabase()
@@ -164,7 +167,12 @@ public final class Cluster implements AutoCloseable {
 
   /** Waits until the threads of the killed nodes have ended. */
   void awaitDeaths() {
-    dying.values().forEach(CompletableFuture::join);
+    Runnable wait = () -> dying.values().forEach(CompletableFuture::join);
+    if (dying.values().stream().allMatch(CompletableFuture::isDone)) {
+      wait.run(); // reports a failed stop
+    } else {
+      phases.measure("dead nodes", wait);
+    }
   }
 
   /** Sends no further client to a node. */

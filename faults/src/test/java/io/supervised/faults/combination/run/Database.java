@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 /** The database of a cluster, behind a JTA data source whose connections a disturbance can break. Thread-safe. */
@@ -61,16 +60,22 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** The data source of a node, which sends no further request once that node is dead. */
-  DataSource sourceFor(BooleanSupplier dead) {
-    return new JtaDatabase(() ->
-            Intercepted.of(Connection.class, borrow(), (method, arguments, request) -> {
-              if (isRequest(method.getName()) && dead.getAsBoolean()) {
-                throw new SQLException("the process has ended", "08006");
-              }
-              return request.proceed();
-            }))
-        .source();
+  /** The data source of a node, which sends no request while that node is paused or dead. */
+  DataSource sourceFor(ProcessState process, Delays delays) {
+    Intercepted.Interceptor node = (method, arguments, request) -> {
+      if (!isRequest(method.getName())) {
+        return request.proceed();
+      }
+      delays.apply();
+      process.awaitResumption();
+      if (process.isDead()) {
+        throw new SQLException("the process has ended", "08006");
+      }
+      Object reply = request.proceed();
+      delays.apply();
+      return reply;
+    };
+    return new JtaDatabase(() -> Intercepted.of(Connection.class, borrow(), node)).source();
   }
 
   int borrowedConnections() {

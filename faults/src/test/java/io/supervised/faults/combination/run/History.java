@@ -29,6 +29,10 @@ final class History extends Handler implements AutoCloseable {
   private static final Pattern MESSAGE_ID = Pattern.compile("SUPV\\d{5}");
   private static final Pattern TRANSFER = Pattern.compile("\\bt\\d+\\b");
   private static final Pattern ENTITY = Pattern.compile("\\b(a\\d|[a-z]+/[a-z]+\\d+)\\b");
+
+  /** A node that has not learned of its eviction cannot tell the rows of its successor from those of a second cluster. */
+  private static final String FOREIGN_ROW = "SUPV01004";
+
   private static final int PRINTED_LINES = 60;
 
   private record Line(LocalTime time, boolean general, String text) {
@@ -42,6 +46,7 @@ final class History extends Handler implements AutoCloseable {
   private final Map<String, String> warnings = new ConcurrentHashMap<>();
   private final AtomicReference<Throwable> violation = new AtomicReference<>();
   private final Set<String> dead = ConcurrentHashMap.newKeySet();
+  private final Set<String> absent = ConcurrentHashMap.newKeySet();
   private volatile int linesUntilViolation;
 
   History() {
@@ -70,6 +75,13 @@ final class History extends Handler implements AutoCloseable {
   void died(String node) {
     dead.add(node);
     announce(node + " is killed");
+  }
+
+  /** Runs an action during which a node may have been evicted without knowing it. */
+  void whileAbsent(String node, Runnable action) {
+    absent.add(node);
+    action.run();
+    absent.remove(node);
   }
 
   void violated(Throwable cause) {
@@ -118,7 +130,8 @@ final class History extends Handler implements AutoCloseable {
     String thread = Thread.currentThread().getName();
     note(entry.getLevel() + " [" + thread + "] " + message);
     if (entry.getLevel().intValue() >= Level.WARNING.intValue()
-        && dead.stream().noneMatch(thread::contains)) {
+        && dead.stream().noneMatch(thread::contains)
+        && !(message.startsWith(FOREIGN_ROW) && absent.stream().anyMatch(thread::contains))) {
       warnings.putIfAbsent(
           MESSAGE_ID
               .matcher(message)

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Counts the requests of each feature that were in flight during each disturbance, over all seeds. Thread-safe. */
+/** Counts the requests of each feature that were in flight during each disturbance. Thread-safe. */
 public final class Overlaps {
   private final List<Feature> features;
   private final List<Disturbance> disturbances;
@@ -21,6 +21,15 @@ public final class Overlaps {
 
   void count(Feature feature, Disturbance disturbance) {
     counts.merge(pair(feature, disturbance), 1, Integer::sum);
+  }
+
+  Map<String, Integer> counts() {
+    return Map.copyOf(counts);
+  }
+
+  /** Adds the counts of a run. */
+  public void add(Map<String, Integer> more) {
+    more.forEach((pair, count) -> counts.merge(pair, count, Integer::sum));
   }
 
   boolean has(Feature feature, Disturbance disturbance) {

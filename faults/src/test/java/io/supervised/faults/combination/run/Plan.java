@@ -1,7 +1,9 @@
 package io.supervised.faults.combination.run;
 
 import io.supervised.engine.base.limit.Threshold;
+import io.supervised.launcher.TimeFactor;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,36 +23,33 @@ public record Plan(long seed, Store store, List<Feature> features, List<Disturba
   /** So many consecutive seeds cover every store with both registries. */
   public static final int SET_UPS = 2 * Store.values().length;
 
-  public static Plan of(long seed, List<Feature> features, List<Disturbance> disturbances) {
+  /** {@code only} replaces the chosen features if it names any, and likewise the disturbances. */
+  public static Plan of(
+      long seed, List<Feature> features, List<Disturbance> disturbances, Collection<String> only) {
     Store store = List.of(Store.values()).get(Math.floorMod(seed, Store.values().length));
-    List<Disturbance> chosen = subset(seed, store, disturbances, 0.25);
+    List<Disturbance> chosen = subset(seed, store, disturbances, 0.25, only);
     List<Feature> allowed = features.stream()
         .filter(feature -> chosen.stream().allMatch(each -> each.allows(feature)))
         .toList();
     return new Plan(
         seed,
         store,
-        subset(seed, store, allowed, pick(seed, "share", List.of(0.2, 0.4, 0.6))),
+        subset(seed, store, allowed, pick(seed, "share", List.of(0.2, 0.4, 0.6)), only),
         chosen);
   }
 
-  /** At least two, in a random order, unless a system property names them. */
+  /** At least two, in a random order, unless {@code only} names them. */
   private static <T extends Ingredient> List<T> subset(
-      long seed, Store store, List<T> all, double share) {
+      long seed, Store store, List<T> all, double share, Collection<String> only) {
     ToDoubleFunction<T> lot = each -> random(seed, each.name()).nextDouble();
     List<T> possible = all.stream()
-        .filter(each -> each.worksWith(store) && !isNamed("combination.without", each))
+        .filter(each -> each.worksWith(store))
         .sorted(Comparator.comparingDouble(lot))
         .toList();
-    List<T> named =
-        possible.stream().filter(each -> isNamed("combination.only", each)).toList();
+    List<T> named = possible.stream().filter(each -> only.contains(each.name())).toList();
     long drawn =
         possible.stream().filter(each -> lot.applyAsDouble(each) < share).count();
     return named.isEmpty() ? possible.stream().limit(Math.max(2, drawn)).toList() : named;
-  }
-
-  private static boolean isNamed(String property, Ingredient ingredient) {
-    return List.of(System.getProperty(property, "").split(",", -1)).contains(ingredient.name());
   }
 
   static Random random(long seed, String purpose) {
@@ -63,6 +62,28 @@ public record Plan(long seed, Store store, List<Feature> features, List<Disturba
 
   Stream<Ingredient> ingredients() {
     return Stream.concat(features.stream(), disturbances.stream());
+  }
+
+  public List<String> names() {
+    return ingredients().map(Ingredient::name).toList();
+  }
+
+  /** The options that repeat this plan. */
+  public String options() {
+    return "-Dcombination.seeds=%d -Dcombination.only=%s"
+        .formatted(seed, String.join(",", names()));
+  }
+
+  /** Most seeds have a short deadline, so that a stall of seconds fails a call. */
+  Duration deadline() {
+    return TimeFactor.seconds(
+        Timing.FIXED_DEADLINE.orElse(pick(seed, "deadline", List.of(10L, 10L, 10L, 30L))));
+  }
+
+  /** The delays of a node's frames or database requests. Some nodes are slower than others, and some have none. */
+  Delays delays(String link) {
+    return new Delays(
+        random(seed, link), Duration.ofMillis(pick(seed, "delay of " + link, List.of(0, 5, 40))));
   }
 
   public List<String> accounts() {
@@ -122,6 +143,7 @@ public record Plan(long seed, Store store, List<Feature> features, List<Disturba
         settings.put("supervised.transport.secret", "secret-of-the-test-cluster");
       }
     }
+    settings.put("supervised.call.deadline", deadline().toString());
     settings.put("supervised.segments", pick(seed, "segments", List.of("1", "4", "8", "16")));
     settings.put("supervised.names.remember-ended", purges() ? "1s" : "10m");
     settings.put(

@@ -15,10 +15,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
 
 /** The run of one seed. Its public methods serve the disturbances, which strike one after the other. */
 public final class Trial {
-  private static final int MIN_STRIKES = 3;
+  /** Has a file with the history of each run. */
+  public static final Path REPORTS = Path.of("target", "combination");
+
+  private static final int MIN_STRIKES = 4;
 
   /** A file, and when it was taken. */
   private record Saved(Path file, Books.Span time) {}
@@ -27,6 +31,8 @@ public final class Trial {
   final Fairness fairness;
   final Strikes strikes;
   final Books books = new Books();
+  private final Phases phases = new Phases();
+  private final Overlaps overlaps;
   private final Plan plan;
   private final Path folder;
   private final Random random;
@@ -36,34 +42,35 @@ public final class Trial {
   private final Leftovers leftovers = new Leftovers();
   private String threadsAtViolation = "";
 
-  private Trial(Plan plan, Path folder, History history, Overlaps overlaps) throws IOException {
+  private Trial(Plan plan, Path folder, History history) throws IOException {
     this.plan = plan;
     this.folder = folder;
     this.history = history;
     this.random = Plan.random(plan.seed(), "disturbances");
     this.fairness = new Fairness(history);
+    this.overlaps = new Overlaps(plan.features(), plan.disturbances());
     this.strikes = new Strikes(overlaps);
-    this.cluster = new Cluster(plan, history, fairness, folder);
+    this.cluster = new Cluster(plan, history, phases, fairness, folder);
   }
 
-  /** Throws an {@link AssertionError} with the plan and the history if an invariant is violated. */
-  public static void run(Plan plan, Path folder, Overlaps overlaps) throws IOException {
+  /** Runs a plan. No other may run in this JVM meanwhile. */
+  public static Verdict run(Plan plan, Path folder) throws IOException {
     Threshold.lower(plan.thresholds());
     try (History history = new History()) {
-      new Trial(plan, folder, history, overlaps).run();
+      return new Trial(plan, folder, history).run();
     } finally {
       Threshold.lower(Map.of());
     }
   }
 
-  private void run() throws IOException {
+  private Verdict run() throws IOException {
     try (cluster;
         workload) {
       check(this::disturbClients);
       check(() -> audit(cluster, Books.Span.since(System.nanoTime())));
     }
     for (Saved backup : backups) {
-      try (Cluster empty = new Cluster(plan, history, fairness, folder)) {
+      try (Cluster empty = new Cluster(plan, history, phases, fairness, folder)) {
         check(() -> {
           history.announce("a new cluster restores " + backup.file().getFileName());
           empty.deploy(cluster.release());
@@ -75,20 +82,23 @@ public final class Trial {
       }
     }
     check(() -> Leftovers.assertNoWarnings(plan, history));
-    Path file =
-        Files.createDirectories(Path.of("target", "combination")).resolve(plan.seed() + ".txt");
+    Path file = Files.createTempFile(Files.createDirectories(REPORTS), plan.seed() + "-", ".txt");
     Optional<Throwable> violation = history.violation();
     Files.writeString(
         file,
         String.join(
             "\n\n",
             plan.toString(),
-            violation.map(Throwable::toString).orElse("passed"),
+            violation.map(Throwables::getStackTrace).orElse("passed"),
+            phases.toString(),
             history.all(),
             threadsAtViolation));
-    if (violation.isPresent()) {
-      throw report(violation.orElseThrow(), file);
-    }
+    return new Verdict(
+        plan,
+        violation.isPresent() ? Verdict.Outcome.FAILED : Verdict.Outcome.PASSED,
+        violation.map(cause -> report(cause, file)).orElse(""),
+        phases.toString(),
+        overlaps.counts());
   }
 
   /** Runs a step unless the seed has failed, and records a failure while the nodes still run. */
@@ -107,32 +117,36 @@ public final class Trial {
     }
   }
 
-  private AssertionError report(Throwable violation, Path file) {
-    return new AssertionError(
-        "%s%n%s%nRepeat it with -Dcombination.seeds=%d. %s has the whole history; an excerpt:%n%s"
-            .formatted(
-                violation,
-                plan,
-                plan.seed(),
-                file.toAbsolutePath(),
-                history.concerning(violation.toString())),
-        violation);
+  private String report(Throwable violation, Path file) {
+    return "%s%n%s%nRepeat it with %s. %s has the whole history; an excerpt:%n%s"
+        .formatted(
+            violation.getMessage(),
+            plan,
+            plan.options(),
+            file.toAbsolutePath(),
+            history.concerning(violation.toString()));
   }
 
   private void disturbClients() {
-    cluster.replenish();
-    plan.accounts().forEach(id -> anyServer().bank().account(id).open(plan.standingReminders()));
-    workload.start();
-    awaitRound();
+    phases.measure("start", cluster::replenish);
+    phases.measure("first round", () -> {
+      plan.accounts().forEach(id -> anyServer().bank().account(id).open(plan.standingReminders()));
+      workload.start();
+      awaitRound();
+    });
     List<Disturbance> chosen = plan.disturbances();
     for (int number = 0; number < Math.max(MIN_STRIKES, chosen.size()); number++) {
       Disturbance disturbance = chosen.get(number % chosen.size());
-      history.announce(disturbance.name() + " begins");
-      strikes.record(disturbance, () -> disturbance.strike(this), () -> awaitRecovery(disturbance));
-      history.announce(disturbance.name() + " is over");
-      awaitRound();
+      phases.measure(disturbance.name(), () -> strike(disturbance));
     }
     workload.finish();
+  }
+
+  private void strike(Disturbance disturbance) {
+    history.announce(disturbance.name() + " begins");
+    strikes.record(disturbance, () -> disturbance.strike(this), () -> awaitRecovery(disturbance));
+    history.announce(disturbance.name() + " is over");
+    awaitRound();
   }
 
   /** From its end on, no request may fail. */
@@ -154,9 +168,9 @@ public final class Trial {
 
   private void audit(Cluster audited, Books.Span state) {
     history.announce("the audit of " + books.payments().size() + " transfers begins");
-    new Audit(plan, audited, audited != cluster).check(books, state);
+    phases.measure("audit", () -> new Audit(plan, audited, audited != cluster).check(books, state));
     history.announce("all entities are deleted");
-    leftovers.assertNone(plan, audited);
+    phases.measure("stop", () -> leftovers.assertNone(plan, audited));
   }
 
   public Plan plan() {
@@ -182,6 +196,11 @@ public final class Trial {
 
   public void note(String text) {
     history.announce(text);
+  }
+
+  /** Runs an action that separates a node from the others, and ends when it has rejoined. */
+  public void whileAbsent(Server server, Runnable action) {
+    history.whileAbsent(server.name(), action);
   }
 
   /** Waits until the clients have completed some further operations, and one of each feature. */

@@ -383,6 +383,14 @@ public final class Store {
             .toList();
   }
 
+  /** Stops writing without a flush, for tests that simulate the death of the process. */
+  public void abandon() {
+    StoreWriter open = writer;
+    if (open != null) {
+      open.abandon();
+    }
+  }
+
   /** Flushes the backlog, and logs an error with the number of entries that could not be written. */
   public void close() {
     StoreWriter open = writer;

@@ -444,7 +444,7 @@ final class StoreWriter implements CommitTargets.Storage {
     }
   }
 
-  private synchronized void abandon() {
+  synchronized void abandon() {
     abandoned = true;
     thread.interrupt();
     backlog.suspend();
