@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
 import org.jgroups.View;
+import org.jgroups.ViewId;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.MergeData;
 import org.jgroups.protocols.pbcast.Merger;
@@ -24,11 +26,19 @@ import org.jgroups.util.MergeId;
  */
 final class GridMerger extends Merger {
 
-  /** How long a partition waits for its coordinator, so that it merges as a whole. */
-  private static final long COORDINATOR_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /**
+   * How long a partition waits for its coordinator, which is the timeout of the failure detector. A merge without the coordinator drops it from the
+   * data grid, and a healthy one that is busy can miss several queries, each of which allows it a quarter of a second.
+   */
+  private static final long COORDINATOR_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The coordinators that did not respond last time. */
-  private final Map<Address, Long> silentSince = new HashMap<>();
+  /** The wait of a member that a later view has separated from its coordinator. The failure detector may never replace its outdated view. */
+  private static final long SEPARATED_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The views whose coordinator did not respond to the last query. */
+  private final Map<ViewId, Long> silentSince = new HashMap<>();
+
+  private long lastQueryNanos;
 
   /** The members of all partitions in the last merge that this node began. */
   private volatile Set<Address> involved = Set.of();
@@ -60,22 +70,34 @@ final class GridMerger extends Merger {
 
   /** Omits the members whose coordinator has not responded or, after a delay, treats each of them as a separate partition. */
   synchronized Map<Address, View> ready(Map<Address, View> views, long now) {
-    Set<Address> silent = views.values().stream()
-        .map(View::getCreator)
-        .filter(leader -> !views.containsKey(leader))
+    if (now - lastQueryNanos > COORDINATOR_TIMEOUT_NANOS) {
+      silentSince.clear(); // a coordinator that was not asked has not been silent
+    }
+    lastQueryNanos = now;
+    Set<ViewId> silent = views.values().stream()
+        .map(View::getViewId)
+        .filter(id -> !views.containsKey(id.getCreator()))
         .collect(Collectors.toSet());
     silentSince.keySet().retainAll(silent);
-    silent.forEach(leader -> silentSince.putIfAbsent(leader, now));
+    silent.forEach(id -> silentSince.putIfAbsent(id, now));
     Map<Address, View> ready = new HashMap<>();
     views.forEach((member, view) -> {
-      Long since = silentSince.get(view.getCreator());
+      Long since = silentSince.get(view.getViewId());
       if (since == null) {
         ready.put(member, view);
-      } else if (now - since > COORDINATOR_TIMEOUT_NANOS) {
+      } else if (now - since > timeoutNanos(member, view, views.values())) {
         ready.put(member, new View(member, view.getViewId().getId(), List.of(member)));
       }
     });
     return ready;
+  }
+
+  private static long timeoutNanos(Address member, View own, Collection<View> reported) {
+    boolean isSeparated = reported.stream()
+        .filter(other -> other.getViewId().compareToIDs(own.getViewId()) > 0)
+        .filter(later -> !Collections.disjoint(later.getMembers(), own.getMembers()))
+        .anyMatch(later -> !later.containsMembers(member, own.getCreator()));
+    return isSeparated ? SEPARATED_TIMEOUT_NANOS : COORDINATOR_TIMEOUT_NANOS;
   }
 
   @Override
