@@ -25,7 +25,11 @@ record LocalCallees(
       return null;
     }
     if (!RegistrarNames.isRegistrar(called)) {
-      return children.callee(called);
+      Callee child = children.callee(called);
+      if (child == null) {
+        segments.preferClaim(called);
+      }
+      return child;
     }
     Callee registrar = registrar(called);
     return registrar == null ? null : services.apply(registrar);

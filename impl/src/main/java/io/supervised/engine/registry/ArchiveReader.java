@@ -20,6 +20,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -205,6 +206,12 @@ public final class ArchiveReader {
   /** Runs one of the counts; empty until the archive is indexed. */
   <T> Optional<T> count(Function<EntryArchive, T> count) {
     return isIndexed() ? Optional.of(query(() -> count.apply(archive))) : Optional.empty();
+  }
+
+  /** As {@link EntryArchive#replace}, also for keys that the archive does not {@linkplain #covers cover}. */
+  public Map<String, byte[]> replace(
+      Collection<String> keys, UnaryOperator<Map<String, byte[]>> replacements) {
+    return query(() -> archive.replace(keys, replacements));
   }
 
   /** Removes the rows of these keys that were written before a horizon. */

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The table of a strict database store, as the home of the entries that the data grid does not hold: passivated children that are not placed,
@@ -44,6 +45,15 @@ public interface EntryArchive {
    * false, the entry may still be written later. Never blocks.
    */
   CompletionStage<Boolean> insert(String key, byte[] entry);
+
+  /**
+   * Reads the rows of some keys, and replaces some of them by compare-and-set. Returns all of them as they are afterwards.
+   * After a failure, any of the replacements may have been written, or may still be.
+   *
+   * @param replacements gives the entries to write for the rows that exist; runs again if one has changed meanwhile
+   */
+  Map<String, byte[]> replace(
+      Collection<String> keys, UnaryOperator<Map<String, byte[]>> replacements);
 
   /** Removes a row unless it is newer than the entry. Completes once it is removed, or once the store fails; it is then removed later. */
   CompletionStage<Void> remove(String key, byte[] entry);

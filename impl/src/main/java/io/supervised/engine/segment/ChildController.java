@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChildController {
 
   private final String name;
+  private final Grant grant;
   private final SegmentContext context;
   private final ChildRecord record;
   private final GroupMembership group;
@@ -42,6 +43,11 @@ public final class ChildController {
 
   /** Whether a user started the child here and not all members may know yet; it does not run until they do. */
   private boolean fresh;
+
+  /** Whether a previous holder has run the child, and may still write its rows. */
+  private boolean inherited;
+
+  private volatile boolean awaitsClaim;
 
   /** The move count of the handoff that the target segment has not answered yet; 0 if none is pending. */
   private long pendingMove;
@@ -60,6 +66,7 @@ public final class ChildController {
       Grant grant,
       SegmentContext context) {
     this.name = name;
+    this.grant = grant;
     this.context = context;
     this.record = new ChildRecord(name, spec, context);
     this.group = record.group();
@@ -115,6 +122,8 @@ public final class ChildController {
   void adopt(ChildEntry newer, StoredSpec spec) {
     boolean isOther = !newer.decided().equals(entry().decided()) && !spec.equals(record.spec());
     decision.adopt(newer);
+    inherited |= newer.desired() instanceof DesiredState.Started
+        && !grant.owns(newer.decided().grant());
     activation.setStartCause(StartCause.OTHER);
     if (isOther || activation.isOfAnotherStart()) {
       activation.markOutdated();
@@ -125,6 +134,16 @@ public final class ChildController {
     if (isWanted() && report != null && mayRun(report) && !isFromHere(report)) {
       onNodeFailure(report);
     }
+  }
+
+  /** Whether {@link SegmentChildren#claimRows} is unanswered. For any thread. */
+  boolean awaitsClaim() {
+    return awaitsClaim;
+  }
+
+  void onClaimed() {
+    inherited = false;
+    awaitsClaim = false;
   }
 
   private static boolean mayRun(ChildInfo report) {
@@ -215,6 +234,7 @@ public final class ChildController {
   boolean isStarting() {
     ChildState reported = entry().child().map(ChildInfo::state).orElse(null);
     return reported == ChildState.STARTING
+        || (awaitsClaim && isWanted())
         || (reported == ChildState.ACTIVE && activation.isReportedEarly());
   }
 
@@ -471,7 +491,7 @@ public final class ChildController {
       activation.cancelRestart();
     }
     if (activation.isIdle() && may && group.mayBegin()) {
-      activation.begin();
+      beginOnceClaimed();
     } else if (activation.isIdle() && due) {
       activation.reportUnitsOfMissingBean();
       waitForGroup();
@@ -515,6 +535,13 @@ public final class ChildController {
 
   private void report(ChildState state, Token last, String because) {
     decision.report(record.report(state, last).because(because));
+  }
+
+  private void beginOnceClaimed() {
+    awaitsClaim = inherited && context.children().claimRows(name, spec());
+    if (!awaitsClaim) {
+      activation.begin();
+    }
   }
 
   private void stop() {

@@ -31,6 +31,12 @@ public interface SegmentChildren {
   /** Reports that the child has ended, and no call needs to wait here for its next start. */
   void onChildStopped(String child);
 
+  /**
+   * Fences the late writes of previous holders in the database, if queries could show them. Returns whether that is
+   * necessary, and is then answered by {@link SegmentSupervisor#claimed} unless the segment closes. May be repeated.
+   */
+  boolean claimRows(String child, StoredSpec spec);
+
   /** Whether a child is an entity whose state is replicated after each call, and is never written in the application's transaction. */
   boolean hasPlainState(StoredSpec spec);
 

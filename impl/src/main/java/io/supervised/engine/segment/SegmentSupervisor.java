@@ -115,6 +115,16 @@ public final class SegmentSupervisor {
     return controller != null && controller.isStarting();
   }
 
+  /** Whether a child of an open segment waits for {@link #claimed}; for any thread. */
+  public boolean awaitsClaim(String child) {
+    ChildController controller = phase == Phase.OPEN ? names.controller(child) : null;
+    return controller != null && controller.awaitsClaim();
+  }
+
+  public int awaitedClaims() {
+    return (int) names.children().stream().filter(ChildController::awaitsClaim).count();
+  }
+
   public EvictedNames evicted() {
     return names.evicted();
   }
@@ -272,7 +282,9 @@ public final class SegmentSupervisor {
   public void compact(Map<String, ChildEntry> entries) {
     if (mayDecide()) {
       adopt(entries);
-      compaction.begin();
+      if (awaitedClaims() == 0) { // or the horizon could hide the entry that a claim writes
+        compaction.begin();
+      }
     }
   }
 
@@ -287,6 +299,19 @@ public final class SegmentSupervisor {
   public void written(String child, Version version, GridView before, GridView after) {
     compaction.written(child, version, before, after);
     withController(child, controller -> controller.written(version, before, after));
+  }
+
+  /** Adopts and replicates the entry that the claim of a child's rows has left in the database. */
+  public void claimed(String child, ChildEntry entry) {
+    if (awaitsClaim(child)) {
+      withController(child, controller -> {
+        if (entry.isNewerThan(controller.entry())) {
+          context.storage().put(child, entry);
+          names.learn(child, entry);
+        }
+        controller.onClaimed();
+      });
+    }
   }
 
   public void superseded(String child, ChildEntry by) {

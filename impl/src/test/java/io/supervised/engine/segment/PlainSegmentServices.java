@@ -91,6 +91,11 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   default void passivated(String name, ChildEntry entry) {}
 
   @Override
+  default boolean claimRows(String child, StoredSpec spec) {
+    return false;
+  }
+
+  @Override
   default boolean hasPlainState(StoredSpec spec) {
     return false;
   }

@@ -140,7 +140,7 @@ public final class HostedSegment implements SegmentChildren {
   private int count() {
     int[] children = {0};
     supervisor.forEachRunning((child, token) -> children[0]++);
-    return children[0];
+    return children[0] + supervisor.awaitedClaims();
   }
 
   /** Reports when the segment can move without interrupting work, if that happens soon. */
@@ -220,6 +220,12 @@ public final class HostedSegment implements SegmentChildren {
       SegmentLog.LOG.notStarted(child, failed);
       threads.execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
     }
+  }
+
+  @Override
+  public boolean claimRows(String child, StoredSpec spec) {
+    SupervisedBean bean = environment.bean(spec).orElse(null);
+    return bean != null && shared.claims.request(this, child, bean);
   }
 
   @Override

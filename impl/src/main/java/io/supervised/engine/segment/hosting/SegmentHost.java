@@ -207,6 +207,13 @@ public final class SegmentHost implements AutoCloseable {
         && (segment.isLoading() || segment.isStarting(child));
   }
 
+  /** Notes that a call waits for a child, so that its rows are claimed before those of others. */
+  public void preferClaim(String child) {
+    if (openFor(child).filter(segment -> segment.awaitsClaim(child)).isPresent()) {
+      shared.threads.execute(() -> shared.claims.prefer(child));
+    }
+  }
+
   /** Whether this node holds the segment of a name, and needs the archive to start its child. */
   public boolean dependsOnArchive(String child) {
     int number = segments.segmentOf(child);

@@ -28,6 +28,7 @@ public final class SegmentServices {
   final RestorePause pause;
   final SegmentReader reader;
   final SegmentCommits commits;
+  final RowTakeovers claims;
   final RestoredStates restored;
   final EntityExpiry expiry;
   final FailedScans failedScans;
@@ -57,6 +58,7 @@ public final class SegmentServices {
     this.reader = new SegmentReader(plan, registry, threads, names, groups, pause);
     this.commits =
         new SegmentCommits(registry.committer(), threads, state, reader, segments::get, events);
+    this.claims = new RowTakeovers(reader, children.problems());
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
     this.expiry = new EntityExpiry(plan::bean, children);
     this.failedScans = new FailedScans(segments::isOpen, InstantSource.system());

@@ -31,6 +31,7 @@ import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,10 +68,16 @@ final class SegmentStates {
    */
   private final Map<String, Optional<byte[]>> lookedUp = new ConcurrentHashMap<>();
 
+  /** The children whose rows are being claimed, unless this holder has written their states meanwhile. */
+  private final Set<String> claiming = new HashSet<>();
+
   SegmentStates(int segment, SegmentServices shared) {
     this.segment = segment;
     this.shared = shared;
-    this.pendingWrites = shared.commits.of(segment, lookedUp::remove);
+    this.pendingWrites = shared.commits.of(segment, child -> {
+      lookedUp.remove(child);
+      claiming.remove(child);
+    });
   }
 
   PendingStateWrites pendingWrites() {
@@ -257,6 +264,19 @@ final class SegmentStates {
         .thenCompose(claimed -> claimed.isPresent() && stillNeeded.getAsBoolean()
             ? pendingWrites.write(row.child(), claimed.get()).thenApply(WriteOutcome::isSafe)
             : CompletableFuture.completedStage(false));
+  }
+
+  void beginClaim(String child) {
+    if (pendingWrites.inFlight(child).isEmpty()) {
+      claiming.add(child);
+    }
+  }
+
+  /** Copies the state of a {@link RowTakeover} to the data grid, unless an operator or a termination has replaced it. */
+  void endClaim(String child, Optional<ChildEntry> claimed) {
+    if (claiming.remove(child) && claimed.isPresent()) {
+      var unused = pendingWrites.write(child, claimed.get()); // the table has it already
+    }
   }
 
   /** Records that the child currently has no activation here. */

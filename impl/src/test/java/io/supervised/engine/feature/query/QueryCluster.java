@@ -44,12 +44,13 @@ import javax.sql.DataSource;
 /** Nodes with one entity type, {@code item}, whose class may differ between them. */
 public final class QueryCluster implements AutoCloseable {
   static final Duration EXPIRY = Duration.ofDays(30);
-  private static final int SEGMENTS = 8;
+  static final int SEGMENTS = 8;
 
   private final TestNodes nodes;
   private final UnaryOperator<ClusterOptions> options;
   private final int adminPort = TestPorts.draw();
   private UnaryOperator<Configuration> settings = usual -> usual;
+  private Duration idleTimeout = Duration.ofMillis(200);
 
   public QueryCluster(String name, UnaryOperator<ClusterOptions> options) {
     this.nodes = new TestNodes(name);
@@ -58,6 +59,11 @@ public final class QueryCluster implements AutoCloseable {
 
   QueryCluster with(UnaryOperator<Configuration> other) {
     settings = other;
+    return this;
+  }
+
+  QueryCluster withoutPassivation() {
+    idleTimeout = Duration.ofDays(1);
     return this;
   }
 
@@ -79,7 +85,7 @@ public final class QueryCluster implements AutoCloseable {
     EntityType entity = EntityType.of(type).orElseThrow();
     OnDemand demand = new OnDemand(
         entity.names(),
-        Optional.of(Duration.ofMillis(200)),
+        Optional.of(idleTimeout),
         true,
         Integer.MAX_VALUE,
         Optional.of(entity),

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,10 @@ final class TableArchive implements EntryArchive {
   private final BiConsumer<String, byte @Nullable []> lookedUp;
   private final QueryLane lookups;
   private final QueryLane listings;
+
+  /** Separate, because a replacement may wait for a locked row. */
+  private final QueryLane claims;
+
   private final BlockingQueue<Insertion> insertions = new LinkedBlockingQueue<>();
 
   private record Insertion(EntryChange change, CompletableFuture<Boolean> stored) {}
@@ -96,6 +102,8 @@ final class TableArchive implements EntryArchive {
     this.writer = writer;
     this.lookups =
         new QueryLane("supervised-" + node + "-store-lookups", limit.multipliedBy(PATIENCE));
+    this.claims =
+        new QueryLane("supervised-" + node + "-store-claims", limit.multipliedBy(PATIENCE));
     this.listings =
         new QueryLane("supervised-" + node + "-store-listings", limit.multipliedBy(PATIENCE));
   }
@@ -211,6 +219,31 @@ final class TableArchive implements EntryArchive {
       waiting.forEach(
           each -> each.stored().complete(stored.contains(each.change().key())));
     }
+  }
+
+  @Override
+  public Map<String, byte[]> replace(
+      Collection<String> keys, UnaryOperator<Map<String, byte[]>> replacements) {
+    List<String> ids = keys.stream().map(table::id).toList();
+    return query(claims, connection -> {
+      Map<String, byte[]> rows =
+          new HashMap<>(table.decode(timeline.losses().read(connection, ids).contents()));
+      // A row from before a loss must not get a new version. The query reports the loss.
+      Map<String, byte[]> next = loss().isPresent() ? Map.of() : replacements.apply(rows);
+      Map<String, String> expected = new HashMap<>();
+      rows.forEach((key, entry) -> expected.put(table.id(key), EntryCodec.newness(entry)));
+      List<Row> changes = next.entrySet().stream()
+          .map(entry -> table.row(EntryChange.write(entry.getKey(), entry.getValue())))
+          .map(row -> table.terms().map(terms -> terms.attach(row, null)).orElse(row))
+          .sorted(Comparator.comparing(Row::id)) // all nodes lock rows in the same order
+          .toList();
+      if (!RowStatements.own(table, connection).apply(changes, expected)) {
+        throw new SQLException("another node has changed a row since it was read");
+      }
+      rows.putAll(next);
+      keys.forEach(key -> lookedUp.accept(table.id(key), rows.get(key)));
+      return rows;
+    });
   }
 
   @Override
