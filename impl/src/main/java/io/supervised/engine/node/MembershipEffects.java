@@ -28,6 +28,7 @@ import io.supervised.engine.registry.history.KnownMembers;
 import io.supervised.event.QuorumEvent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,9 @@ final class MembershipEffects {
   private final Consumer<MembersChanged> components;
   private boolean quorumLost;
   private String lossCause = "";
+
+  /** The reasons that have been logged since the last quorum. A refused node asks again several times a second. */
+  private final Set<String> refusals = new HashSet<>();
 
   MembershipEffects(
       NodeWiring parts,
@@ -157,6 +161,7 @@ final class MembershipEffects {
       events.postNodeEvent(new QuorumLost(event, lossCause));
     } else if (quorumLost) {
       quorumLost = false;
+      refusals.clear();
       parts.monitor.membership.quorumRegained();
       parts.segments.onQuorumRegained();
       partitionSnapshot.quorumRegained(incarnations());
@@ -170,7 +175,8 @@ final class MembershipEffects {
   }
 
   private void refuse(String reason) {
-    if (!joined.completeExceptionally(EngineLog.LOG.refused(parts.name, reason))) {
+    if (!joined.completeExceptionally(EngineLog.LOG.refused(parts.name, reason))
+        && refusals.add(reason)) {
       EngineLog.LOG.refusedLater(parts.name, reason);
     }
   }

@@ -108,7 +108,8 @@ public interface StoreLog extends BasicLogger {
       id = 1004,
       value = "A second cluster with the same name has written to %s, or this node is"
           + " partitioned from its cluster: the row of child '%s' is newer than this node's"
-          + " entry, and is not overwritten. %s. Stop the other cluster and change its"
+          + " entry, and is not overwritten. %s. Unless this node has just lost quorum,"
+          + " stop the other cluster and change its"
           + " supervised.cluster.name, then follow 'A second cluster' in store.md before you"
           + " restart any node")
   String secondCluster(Object location, String child, String consequence);
