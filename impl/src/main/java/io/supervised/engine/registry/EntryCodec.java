@@ -215,6 +215,14 @@ public final class EntryCodec {
     return EntryVersions.text(entry);
   }
 
+  /** The greatest {@link #newness} of anything that the writer of an entry can write under its grant; empty if the entry cannot be read. */
+  public static Optional<String> maxNewnessOfWriter(String key, byte[] frame) {
+    return read(key, frame).map(entry -> {
+      Version last = new Version(entry.written().grant(), Long.MAX_VALUE);
+      return newness(of(new ChildEntry(entry.desired(), last, last, null)));
+    });
+  }
+
   /** Whether two entries of a key were written by one activation; false if one of them can't be read. */
   public static boolean haveSameGrant(String key, byte[] one, byte[] other) {
     Optional<Token> grant = grant(key, one);

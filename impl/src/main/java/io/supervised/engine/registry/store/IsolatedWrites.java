@@ -1,6 +1,7 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.EntryLookup;
@@ -10,7 +11,9 @@ import io.supervised.engine.registry.store.backend.StoreBackoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +21,9 @@ import java.util.function.Predicate;
  * detects a second cluster: it leaves rows that are newer than anything in this cluster's registry. Thread-safe.
  */
 final class IsolatedWrites {
+
+  /** These attempts take some seconds, in which the first report of a new holder reaches the registry. */
+  private static final int ATTEMPTS_FOR_UNKNOWN_HOLDER = 9;
 
   private record Failed(EntryChange change, StoreBackoff retries) {}
 
@@ -48,7 +54,10 @@ final class IsolatedWrites {
       boolean due =
           last == null || !last.change().equals(change) || last.retries().nanosUntilDue() <= 0;
       if (due && available.getAsBoolean()) {
-        attempt(change, newness -> isInRegistry(change.key(), newness));
+        attempt(
+            change,
+            newness -> isInRegistry(change.key(), newness)
+                || (mayPrecedeRegistry(change) && isOfKnownHolder(change.key(), newness)));
       }
     }
   }
@@ -72,6 +81,22 @@ final class IsolatedWrites {
     return present != null && EntryCodec.newness(present).compareTo(newness) >= 0;
   }
 
+  /**
+   * The holder of a transactional state writes its row first, and replicates it only after the next call. A strict store
+   * makes no exception for that, because it would confirm the write of a previous holder.
+   */
+  private boolean mayPrecedeRegistry(EntryChange change) {
+    return !refuses && RegistryKey.isState(change.key());
+  }
+
+  private boolean isOfKnownHolder(String stateKey, String newness) {
+    String key = RegistryKey.childOf(stateKey);
+    return Optional.ofNullable(registry.get(key))
+        .flatMap(entry -> EntryCodec.maxNewnessOfWriter(key, entry))
+        .filter(max -> max.compareTo(newness) >= 0)
+        .isPresent();
+  }
+
   private void attempt(EntryChange change, Predicate<String> isOurs) {
     try {
       String newer = backend.write(List.of(change)).get(change.key());
@@ -87,23 +112,27 @@ final class IsolatedWrites {
         failed.remove(change.key());
         status.written(change.key());
       } else {
-        failed(change, () -> status.foreign(change));
+        failed(change, attempts -> {
+          if (!mayPrecedeRegistry(change) || attempts >= ATTEMPTS_FOR_UNKNOWN_HOLDER) {
+            status.foreign(change);
+          }
+        });
       }
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     } catch (Exception | Error failure) {
-      failed(change, () -> status.rejected(change, FailureText.of(failure)));
+      failed(change, attempts -> status.rejected(change, FailureText.of(failure)));
     }
   }
 
-  private void failed(EntryChange change, Runnable report) {
+  private void failed(EntryChange change, IntConsumer report) {
     Failed last = failed.get(change.key());
     StoreBackoff retries =
         last == null ? new StoreBackoff(StoreBackoff.ISOLATED_WRITE) : last.retries();
     retries.failed();
     failed.put(change.key(), new Failed(change, retries));
     if (retries.isPersistent()) {
-      report.run();
+      report.accept(retries.failures());
       backlog.release(change.key());
     }
   }

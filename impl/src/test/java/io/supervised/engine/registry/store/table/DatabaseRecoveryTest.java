@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
@@ -224,6 +229,30 @@ class DatabaseRecoveryTest {
     database.execute("DELETE FROM supervised_entry");
     await().atMost(SOON).until(() -> confirmed.get() && stored().size() == 2);
     assertThat(stored()).containsOnly(Map.entry("cart", NEW), Map.entry("bill", OLD));
+  }
+
+  /** The holder of a transactional state claims its row without replicating it. */
+  @Test
+  void a_state_that_is_ahead_of_the_registry_is_foreign_only_if_its_holder_is_unknown() {
+    FailurePolicy lenient = new FailurePolicy(false, SOON);
+    Store replica = start(source, lenient);
+    Store holder = start(source, lenient);
+    Map.of("cart", 10, "bill", 11).forEach((child, grant) -> {
+      write(holder, child, NEW);
+      assertThat(holder.write(RegistryKey.stateOf(child), stateOfGrant(grant)))
+          .succeedsWithin(SOON);
+      write(replica, RegistryKey.stateOf(child), stateOfGrant(9));
+    });
+
+    awaitProblem(replica, "store-second-cluster");
+    assertThat(log.with("SUPV01004")).singleElement().asString().contains("'bill'");
+    assertThat(replica.metrics().orElseThrow().backlog()).isOne();
+  }
+
+  private static byte[] stateOfGrant(long grant) {
+    Version late = new Version(TestEntries.active("cart", grant).written().grant(), 1_000);
+    DesiredState empty = new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE);
+    return EntryCodec.of(new ChildEntry(empty, late, late, null));
   }
 
   @Test
