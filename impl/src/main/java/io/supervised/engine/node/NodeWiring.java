@@ -236,7 +236,9 @@ public final class NodeWiring {
         callbacks);
     PartitionSnapshot partitionSnapshot = new PartitionSnapshot(
         registry.listings()::states,
-        !configuration.cluster().distributed(),
+        configuration.cluster().distributed()
+            ? configuration.cluster().replicas().copies()
+            : Integer.MAX_VALUE,
         discarded::watch,
         callbacks);
     registerRegistry();

@@ -9,7 +9,6 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
-import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
@@ -18,6 +17,7 @@ import io.supervised.engine.registry.EntryVersions;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StateSnapshot;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.event.StateEvent;
@@ -66,7 +66,8 @@ public final class DiscardedStateDetector {
     /** The state under a {@link RegistryKey}; null if there is none. */
     byte @Nullable [] state(String key);
 
-    Optional<ChildInfo> child(String name);
+    /** The name of the bean of a child, which may be passivated. */
+    Optional<String> beanOf(String child);
 
     /** Whether the segment of a state has purged terminated children since the state was written. */
     boolean hasPurgedSince(String key, byte[] state);
@@ -100,8 +101,14 @@ public final class DiscardedStateDetector {
         }
 
         @Override
-        public Optional<ChildInfo> child(String name) {
-          return registry.locate(name).entry().flatMap(ChildEntry::child);
+        public Optional<String> beanOf(String child) {
+          return registry
+              .locate(child)
+              .entry()
+              .flatMap(entry -> entry
+                  .child()
+                  .map(ChildInfo::bean)
+                  .or(() -> entry.storedSpec().map(StoredSpec::bean)));
         }
       };
     }
@@ -286,7 +293,7 @@ public final class DiscardedStateDetector {
 
   /** Deserializes the state. Runs on the event thread, because it creates application objects. */
   private Optional<StateEvent> event(String child, Snapshot state) {
-    String bean = grid.child(child).map(ChildInfo::bean).orElse("");
+    String bean = grid.beanOf(child).orElse("");
     SupervisedBean known = beans.get(bean);
     if (known == null || known.state().isEmpty()) {
       String why = "this node has no bean '" + bean + "' with a state";

@@ -4,7 +4,6 @@ import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.segment.OperationLog;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionSnapshot {
 
   private final Supplier<Map<String, byte[]>> stateReader;
-  private final boolean fullyReplicated;
+  private final int copies;
   private final Consumer<Map<String, byte[]>> onRejoin;
   private final Scheduler timer;
   private Set<NodeId> members = Set.of();
@@ -31,17 +30,17 @@ public final class PartitionSnapshot {
    * Creates an instance for a node that has quorum.
    *
    * @param stateReader reads the states of children from the data grid; may block or fail
-   * @param fullyReplicated whether each member holds all states
+   * @param copies how many members hold each state; {@link Integer#MAX_VALUE} if all do
    * @param onRejoin receives the recorded states when the node rejoins members that may lack them; may block
    * @param timer runs a task after a delay in milliseconds, on a thread that may block
    */
   public PartitionSnapshot(
       Supplier<Map<String, byte[]>> stateReader,
-      boolean fullyReplicated,
+      int copies,
       Consumer<Map<String, byte[]>> onRejoin,
       Scheduler timer) {
     this.stateReader = stateReader;
-    this.fullyReplicated = fullyReplicated;
+    this.copies = copies;
     this.onRejoin = onRejoin;
     this.timer = timer;
   }
@@ -85,7 +84,9 @@ public final class PartitionSnapshot {
     hasQuorum = true;
     Map<String, byte[]> captured = states;
     states = null;
-    boolean membersHaveStates = fullyReplicated && !Collections.disjoint(members, present);
+    // If an owner of each state has remained, whatever only this node has was never acknowledged.
+    long departed = members.stream().filter(member -> !present.contains(member)).count();
+    boolean membersHaveStates = departed < Math.min(copies, members.size());
     if (!evicted || membersHaveStates) {
       return;
     }

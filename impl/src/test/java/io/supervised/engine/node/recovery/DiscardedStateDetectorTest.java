@@ -4,9 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.ChildInfo;
-import io.supervised.ChildState;
-import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Token;
@@ -16,18 +13,23 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.InMemoryReplicatedMap;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.event.StateEvent;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -69,8 +71,8 @@ class DiscardedStateDetectorTest {
   private final Map<String, byte[]> grid = new HashMap<>();
   private final DiscardedStateDetector states = new DiscardedStateDetector(
       new InMemory(), Map.of("purse", bean()), codec, events, (millis, task) -> timers.add(task));
-  private final PartitionSnapshot partition =
-      new PartitionSnapshot(this::read, true, states::watch, (millis, task) -> timers.add(task));
+  private final PartitionSnapshot partition = new PartitionSnapshot(
+      this::read, Integer.MAX_VALUE, states::watch, (millis, task) -> timers.add(task));
   private boolean readable = true;
   private Set<String> purged = Set.of();
   private OptionalLong oldestAdmission = OptionalLong.of(9);
@@ -93,16 +95,17 @@ class DiscardedStateDetectorTest {
     }
 
     @Override
-    public Optional<ChildInfo> child(String name) {
-      return Optional.of(new ChildInfo(
-          name,
-          name.startsWith("purse") ? "purse" : "gone",
-          ChildState.ACTIVE,
-          new ClusterNode("a", new UUID(0, 1)),
-          new Token(9, "p", 1, 0),
-          0,
-          Instant.EPOCH));
+    public Optional<String> beanOf(String child) {
+      return Optional.of(child.startsWith("purse") ? "purse" : "gone");
     }
+  }
+
+  private static final class IgnoredWrites implements WriteListener {
+    @Override
+    public void written(String key, Version version, GridView before, GridView after) {}
+
+    @Override
+    public void superseded(String key, Version version, ChildEntry by) {}
   }
 
   static class Purse {
@@ -176,6 +179,39 @@ class DiscardedStateDetectorTest {
     saveState("purse-1", 7, 5, 3);
     rejoinWith(OTHER);
     assertThat(timers).isEmpty();
+  }
+
+  /** Otherwise a first state that was never acknowledged would be offered for a merge. */
+  @ParameterizedTest
+  @CsvSource({"1, 2, true", "2, 2, false", "2, 1, true", "3, 1, false", "4, 0, true"})
+  void partitioned_states_are_watched_only_if_all_their_owners_may_have_left(
+      int copies, int remaining, boolean watched) {
+    saveState("purse-1", 7, 5, 5);
+    List<NodeId> members = List.of(OTHER, new NodeId(new UUID(0, 10)), SELF);
+    PartitionSnapshot snapshot = new PartitionSnapshot(
+        this::read, copies, states::watch, (millis, task) -> timers.add(task));
+    snapshot.quorumLost(Set.copyOf(members));
+    timers.remove().run();
+    snapshot.evicted();
+
+    snapshot.quorumRegained(Set.copyOf(members.subList(0, remaining)));
+
+    assertThat(timers).hasSize(watched ? 1 : 0);
+  }
+
+  @Test
+  void the_bean_of_a_passivated_child_is_found() {
+    try (ChildRegistry registry = new ChildRegistry("discarded-states-registry")) {
+      registry.open(
+          new InMemoryReplicatedMap(), InMemoryReplicatedMap.INDIRECT, new IgnoredWrites());
+      registry.put("cart-1", TestEntries.passivated(1, 0));
+
+      DiscardedStateDetector.Grid real =
+          DiscardedStateDetector.Grid.of(new RegistryLookup(registry, name -> 0), () -> null);
+
+      await().atMost(SOON).until(() -> registry.locate("cart-1").entry().isPresent());
+      assertThat(real.beanOf("cart-1")).contains("cart");
+    }
   }
 
   @Test
