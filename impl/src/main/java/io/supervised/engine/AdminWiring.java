@@ -19,10 +19,10 @@ import io.supervised.engine.admin.entity.EntityRoutes;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ClusterUnits;
+import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.WorkflowGuard;
 import io.supervised.engine.child.metrics.ClusterHistory;
-import io.supervised.engine.feature.query.QueryRunner;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.NodeWiring;
@@ -43,6 +43,7 @@ final class AdminWiring {
   static AdminRouteTable routes(
       NodePlan plan,
       Node node,
+      LocalOperator local,
       NodeSlot slot,
       RecentEvents events,
       NodeMeters meters,
@@ -52,8 +53,8 @@ final class AdminWiring {
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     NodeWiring parts = node.parts();
-    ClusterOperator operator = new ClusterOperator(
-        MaintenanceWiring.localOperator(parts), parts.survey, parts.names, parts.lookup);
+    ClusterOperator operator =
+        new ClusterOperator(local, parts.survey, parts.names, parts.lookup, parts.formats);
     Supplier<FormatReport> formats =
         () -> FormatReport.of(parts.formats, parts.loop.state().members());
     AdminContext context = new AdminContext(
@@ -67,7 +68,12 @@ final class AdminWiring {
         configuration.admin().configured(),
         formats,
         meters::lastBackup);
-    LockTable locks = new LockTable(parts);
+    LockTable locks = new LockTable(
+        parts.names.beans(),
+        parts.lookup,
+        parts.directory,
+        parts.specifications.codec(),
+        parts.calls.router());
     JobRoutes jobs = new JobRoutes(operator);
     EntityRoutes entities = new EntityRoutes(
         parts.directory, supervisor, plan.beans(), configuration.supervisors().keySet());
@@ -95,10 +101,12 @@ final class AdminWiring {
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     new UnitRoutes(new ClusterUnits(operator)).addTo(routes);
     entities.addTo(routes);
-    new EntityQueryRoute(configuration, plan.beans(), parts.service(QueryRunner.class))
-        .addTo(routes);
+    new EntityQueryRoute(configuration, plan.beans(), slot.features().queries).addTo(routes);
     LockRoutes.addTo(routes, locks);
-    routes.post("/api/accept-loss", new LossRoute(node), "dry-run");
+    routes.post(
+        "/api/accept-loss",
+        new LossRoute(configuration.cluster(), parts.registry, node::acceptLoss),
+        "dry-run");
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(parts));
     return routes;
   }

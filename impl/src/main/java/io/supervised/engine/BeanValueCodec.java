@@ -21,8 +21,7 @@ record BeanValueCodec(NodeSlot slot, Class<?> bean) implements ValueCodec {
   private StoredValues values() {
     return slot.current()
         .orElseGet(() -> slot.nodeFor("The conversion of a value", Optional.empty()))
-        .parts()
-        .host
+        .host()
         .deliveries()
         .values(bean);
   }

@@ -16,10 +16,17 @@ import org.jspecify.annotations.Nullable;
  * The {@link Supervisor} in a field of a child, or behind the {@link Entities} in one. It acts as that child also on a thread that continues an
  * asynchronous method. Otherwise a child that stops itself there would wait for its own call. Thread-safe.
  */
-public record ChildBoundSupervisor(Supervisor supervisor, LiveChild child)
-    implements InvocationHandler {
+public final class ChildBoundSupervisor implements InvocationHandler {
 
   private static final Set<String> STOPPING = Set.of("terminateChild", "restartChild", "move");
+
+  private final Supervisor supervisor;
+  private final LiveChild child;
+
+  private ChildBoundSupervisor(Supervisor supervisor, LiveChild child) {
+    this.supervisor = supervisor;
+    this.child = child;
+  }
 
   /** Binds a {@link Supervisor} or {@link Entities} to a child, and returns any other value as it is. */
   public static Object bind(Object value, ChildContext context) {

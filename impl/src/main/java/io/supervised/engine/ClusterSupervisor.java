@@ -9,6 +9,7 @@ import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.EventRecorder;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.problem.ProblemList;
@@ -19,6 +20,7 @@ import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.call.monitor.BlockingGuard;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -27,18 +29,13 @@ import io.supervised.engine.cluster.LateDataException;
 import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.tree.CarriedFields;
-import io.supervised.engine.feature.query.QueryFeature;
 import io.supervised.engine.feature.unit.BeanEvent;
 import io.supervised.engine.feature.unit.BeanUnit;
 import io.supervised.engine.feature.unit.NodeUnits;
-import io.supervised.engine.feature.unit.UnitFeature;
 import io.supervised.engine.feature.unit.UnitRules;
 import io.supervised.engine.feature.unit.UnitScope;
-import io.supervised.engine.feature.watch.WatchFeature;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFeature;
 import io.supervised.engine.node.NodePlan;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.event.FlightRecorder;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -51,7 +48,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,8 +66,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private static final Duration PROBE_WAIT = Duration.ofMillis(200);
 
-  private final List<NodeFeature> features =
-      new ArrayList<>(List.of(QueryFeature::install, UnitFeature::install, WatchFeature::install));
+  private boolean withFeatures = true;
 
   private final NodePlan plan;
   private final RecentEvents events = new RecentEvents(Clock.systemUTC());
@@ -147,9 +142,9 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     return plan.configuration().supervisors().getOrDefault(supervisor, Optional.empty());
   }
 
-  /** The features that each start installs; each may use those before it. Only a test changes this list. */
-  public List<NodeFeature> features() {
-    return features;
+  /** Lets a test show that the kernel runs without queries, units of work and watches. To be called before the start. */
+  public synchronized void omitFeatures() {
+    withFeatures = false;
   }
 
   Set<String> supervisors() {
@@ -188,9 +183,10 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     AdminRouteTable routes = AdminRoutes.whileStarting(this::health);
     openAdmin(adminTls, routes);
     try {
-      Node node = joinOrReconnect(adminTls, startNanos);
+      JoinedNode member = joinOrReconnect(adminTls, startNanos);
       if (admin.isPresent()) {
-        routes.complete(AdminWiring.routes(plan, node, slot, events, meters, this::health));
+        routes.complete(AdminWiring.routes(
+            plan, member.node(), member.operator(), slot, events, meters, this::health));
       }
       joined = true;
     } catch (RuntimeException | Error failed) {
@@ -199,7 +195,9 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     }
   }
 
-  private Node joinOrReconnect(Optional<ReloadingContext> adminTls, long startNanos) {
+  private record JoinedNode(Node node, LocalOperator operator) {}
+
+  private JoinedNode joinOrReconnect(Optional<ReloadingContext> adminTls, long startNanos) {
     try {
       return join(adminTls, startNanos);
     } catch (StartupException failed) {
@@ -212,10 +210,13 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     }
   }
 
-  private Node join(Optional<ReloadingContext> adminTls, long startNanos) {
+  private JoinedNode join(Optional<ReloadingContext> adminTls, long startNanos) {
     Node joining = Node.connect(plan);
-    features.forEach(feature -> feature.install(joining.parts()));
-    MaintenanceWiring.install(joining.parts(), meters);
+    if (withFeatures) {
+      slot.setFeatures(new FeatureWiring(joining));
+    }
+    LocalOperator operator =
+        MaintenanceWiring.install(joining, () -> slot.features().unitFeature.roles(), meters);
     adminTls.ifPresent(tls -> joining.monitor().watchCertificate("admin", tls));
     slot.set(joining); // from here on, children and observers can use the supervisor
     try {
@@ -230,7 +231,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
           nodes(),
           BuildVersion.RUNNING,
           cluster.describeTrust());
-      return joining;
+      return new JoinedNode(joining, operator);
     } catch (RuntimeException | Error failed) {
       slot.set(null);
       joining.abortJoin();
@@ -329,7 +330,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * calls.
    */
   public void deliverEvent(Class<?> bean, Method method, Object event) {
-    slot.current().ifPresent(running -> running.parts().host.dispatchEvent(bean, method, event));
+    slot.current().ifPresent(running -> running.host().dispatchEvent(bean, method, event));
   }
 
   /**
@@ -355,19 +356,19 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       return;
     }
     UnitScope unit = UnitScope.current();
-    NodeWiring parts = slot.current().map(Node::parts).orElse(null);
-    if (unit == null || unit.runningEntity() != null || parts == null) {
+    ChildHost host = slot.current().map(Node::host).orElse(null);
+    if (unit == null || unit.runningEntity() != null || host == null) {
       throw LedgerLog.LOG.eventOutsideChild(event.getClass().getName());
     }
-    unit.fire(new BeanEvent(event, tags, parts.host.deliveries()));
+    unit.fire(new BeanEvent(event, tags, host.deliveries()));
   }
 
   /** Runs a {@link io.supervised.UnitOfWork} method of an ordinary bean as a new unit, and returns or throws what its body does. */
   public @Nullable Object runUnit(Class<?> bean, Method method, Callable<@Nullable Object> body)
       throws Exception {
     BlockingGuard.check(method.getName());
-    Node node = slot.nodeFor("The unit of work " + method.getName() + "()", Optional.empty());
-    return new BeanUnit(node.parts().service(NodeUnits.class), bean, method).run(body);
+    slot.nodeFor("The unit of work " + method.getName() + "()", Optional.empty());
+    return new BeanUnit(slot.features().units(), bean, method).run(body);
   }
 
   /** The codec for stored values, which also allows these types. It writes what every compatible release can read. */
@@ -378,12 +379,12 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /** The cluster-wide events of this node; empty if it is not running. */
   public Optional<Broadcaster.Counts> eventCounts() {
-    return slot.current().map(node -> node.parts().broadcaster.counts());
+    return slot.current().map(node -> node.broadcaster().counts());
   }
 
   /** The units of work that this node has coordinated; empty if it is not running. */
   public Optional<NodeUnits.Counts> unitCounts() {
-    return slot.current().map(node -> node.parts().service(NodeUnits.class).counts());
+    return slot.currentFeatures().map(features -> features.units().counts());
   }
 
   /** Receives the unsafe code that the deployment finds, also before the node has started. */
@@ -397,7 +398,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /** Whether all members have their shares, as this node sees it, so that nothing is about to move. */
   public boolean isBalanced() {
-    return slot.current().filter(node -> node.parts().planner.isBalanced()).isPresent();
+    return slot.current().filter(node -> node.planner().isBalanced()).isPresent();
   }
 
   /**

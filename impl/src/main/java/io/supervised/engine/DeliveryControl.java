@@ -2,6 +2,8 @@ package io.supervised.engine;
 
 import io.supervised.Supervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.feature.unit.NodeUnits;
+import io.supervised.engine.feature.watch.Watches;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.probe.NodeProbe;
 import java.time.InstantSource;
@@ -19,7 +21,7 @@ public final class DeliveryControl {
       ClusterSupervisor supervisor, InstantSource deliveries, InstantSource timers) {
     supervisor.slot.beforeJoin(node -> {
       node.probe().useClock(deliveries);
-      node.parts().host.timerClock().setSource(timers);
+      node.host().timerClock().setSource(timers);
     });
   }
 
@@ -41,5 +43,15 @@ public final class DeliveryControl {
   /** Empty unless the node is running; never starts it. */
   public static Optional<Node> node(ClusterSupervisor supervisor) {
     return supervisor.slot.current();
+  }
+
+  /** Empty unless the node is running. */
+  public static Optional<Watches> watches(ClusterSupervisor supervisor) {
+    return supervisor.slot.currentFeatures().map(features -> features.watchFeature.watches());
+  }
+
+  /** Empty unless the node is running. */
+  public static Optional<NodeUnits> units(ClusterSupervisor supervisor) {
+    return supervisor.slot.currentFeatures().map(FeatureWiring::units);
   }
 }

@@ -11,9 +11,12 @@ import io.supervised.engine.admin.operator.WriteRecorder;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
+import io.supervised.engine.feature.unit.UnitRoles;
+import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.segment.hosting.RestorePause;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Connects backups and operators' requests to a running node. */
 final class MaintenanceWiring {
@@ -24,12 +27,14 @@ final class MaintenanceWiring {
    * Registers the services of the admin area that every node has, with or without an admin endpoint. To be called
    * before the join.
    */
-  static void install(NodeWiring parts, NodeMeters meters) {
-    LocalOperator operator = localOperator(parts);
+  static LocalOperator install(Node node, Supplier<UnitRoles> roles, NodeMeters meters) {
+    NodeWiring parts = node.parts();
+    StuckRuns stuckRuns = new StuckRuns(parts.host, parts.names.beans());
+    LocalOperator operator = localOperator(parts, stuckRuns, roles);
     BooleanSupplier leased = () -> WriteRule.mayWrite(parts.loop.stateNow(), HeldSegments.LOCAL);
-    parts.serveAtRegistrars(registrar ->
-        new OperatorEndpoint(registrar, operator, parts.threads.internalCallbacks(), leased));
-    StuckRuns.install(operator);
+    parts.serveAtRegistrars(registrar -> new OperatorEndpoint(
+        registrar, operator, parts.threads.callbacks(), parts.threads.internalCallbacks(), leased));
+    stuckRuns.install(parts.lifecycle, operator, parts.lookup);
 
     RestorePause pause = parts.segments.pause();
     // A restore overwrites no lock, and holders must be able to renew theirs.
@@ -41,7 +46,15 @@ final class MaintenanceWiring {
     FormatRiseLog formats = new FormatRiseLog(parts.formats);
     parts.lifecycle.onJoin(formats::check);
     parts.lifecycle.every(FormatRiseLog.INTERVAL, formats::check);
-    meters.attach(parts);
+    meters.attach(
+        new NodeMeters.Sources(
+            parts.host,
+            parts.calls,
+            parts.registry,
+            parts.configuration.cluster().store()),
+        parts.segments,
+        parts.lifecycle);
+    return operator;
   }
 
   static BackupContext backups(NodeWiring parts) {
@@ -57,10 +70,22 @@ final class MaintenanceWiring {
         parts.survey);
   }
 
-  static LocalOperator localOperator(NodeWiring parts) {
+  private static LocalOperator localOperator(
+      NodeWiring parts, StuckRuns stuckRuns, Supplier<UnitRoles> roles) {
     int maxBytes = parts.configuration.calls().maxBytes();
     WriteRecorder recorder = new WriteRecorder(
         parts.registry.committer(), parts.segments, parts.loop::stateNow, maxBytes);
-    return new LocalOperator(parts, parts.configuration.cluster().store(), recorder);
+    return new LocalOperator(
+        parts.host,
+        parts.threads.callbacks(),
+        parts.segments,
+        parts.calls,
+        parts.stateCodec,
+        parts.names.beans(),
+        parts.lifecycle::problems,
+        stuckRuns,
+        roles,
+        parts.configuration.cluster().store(),
+        recorder);
   }
 }

@@ -2,12 +2,15 @@ package io.supervised.engine;
 
 import io.supervised.engine.admin.backup.BackupMarker;
 import io.supervised.engine.base.problem.LossReport;
+import io.supervised.engine.call.CallExchange;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.cluster.tls.SocketQueues;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.StoreMetrics;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -26,40 +29,43 @@ public final class NodeMeters {
     void reminderStarted(String bean, long lateMillis);
   }
 
-  private volatile Optional<NodeWiring> running = Optional.empty();
+  /** The measured components of one incarnation. */
+  record Sources(
+      ChildHost host, CallExchange calls, ChildRegistry registry, Optional<Store> store) {}
+
+  private volatile Optional<Sources> running = Optional.empty();
   private volatile Optional<Observer> observer = Optional.empty();
   private volatile Optional<Instant> lastBackup = Optional.empty();
 
   NodeMeters() {}
 
   /** To be called before the join. */
-  void attach(NodeWiring node) {
-    NodeLifecycle lifecycle = node.lifecycle;
+  void attach(Sources node, SegmentHost segments, NodeLifecycle lifecycle) {
     running = Optional.of(node);
     limits().values().forEach(report -> lifecycle.reportsOne(report::problem));
     lifecycle.onStop(Stage.CONNECTIONS, () -> running = Optional.empty());
     lastBackup = Optional.empty();
     // polled, because a report must not wait for a distributed registry
-    Runnable poll = () -> node.segments.poll(
+    Runnable poll = () -> segments.poll(
         BackupMarker.KEY, marker -> lastBackup = Optional.of(BackupMarker.timeOf(marker)));
     lifecycle.onJoin(poll);
     lifecycle.everyBlocking(BackupMarker.POLL_INTERVAL, poll);
     store()
         .ifPresent(used ->
             used.onWrite(nanos -> observer.ifPresent(present -> present.storeWritten(nanos))));
-    node.host
+    node.host()
         .deliveries()
         .onReminder(
             (bean, late) -> observer.ifPresent(present -> present.reminderStarted(bean, late)));
   }
 
   private Optional<Store> store() {
-    return running.flatMap(node -> node.configuration.cluster().store());
+    return running.flatMap(Sources::store);
   }
 
   private Map<String, LossReport> limits() {
     return running
-        .map(node -> node.calls.admission())
+        .map(node -> node.calls().admission())
         .map(admission -> Map.of(
             "deadline",
             admission.lackingTime(),
@@ -77,7 +83,7 @@ public final class NodeMeters {
 
   /** The estimated bytes of this node's unanswered calls. */
   public long callBytes() {
-    return running.map(node -> node.calls.admission().usedBytes()).orElse(0L);
+    return running.map(node -> node.calls().admission().usedBytes()).orElse(0L);
   }
 
   /** Replaces the observer. */
@@ -97,13 +103,13 @@ public final class NodeMeters {
 
   /** The attempts to write an entry through Infinispan instead of straight to its owners, since the node has joined. */
   public long gridWrites() {
-    return running.map(node -> node.registry.committer().gridWrites()).orElse(0L);
+    return running.map(node -> node.registry().committer().gridWrites()).orElse(0L);
   }
 
   /** The parked reminders and messages of this node's children, including the passivated ones. */
   public long parkedDeliveries() {
     return running.stream()
-        .flatMap(node -> node.host.deliveries().parkedByChild().values().stream())
+        .flatMap(node -> node.host().deliveries().parkedByChild().values().stream())
         .mapToLong(Integer::longValue)
         .sum();
   }

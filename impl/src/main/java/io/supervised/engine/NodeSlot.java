@@ -39,6 +39,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
   private final Duration deadline;
   private final boolean queriesBlock;
   private volatile @Nullable Node node;
+  private volatile @Nullable FeatureWiring features;
   private volatile @Nullable PendingStart pending;
   private volatile @Nullable Throwable startFailure;
   private volatile boolean stopped;
@@ -76,10 +77,27 @@ final class NodeSlot implements ChildReference.RouterProvider {
   void set(@Nullable Node running) {
     if (running != null) {
       beforeJoin.accept(running);
+    } else {
+      features = null;
     }
     stopped = running == null && (stopped || node != null);
     node = running;
     start = null;
+  }
+
+  /** To be called before their node is {@linkplain #set set}. */
+  void setFeatures(FeatureWiring installed) {
+    features = installed;
+  }
+
+  /** Empty once the node has stopped. */
+  Optional<FeatureWiring> currentFeatures() {
+    return Optional.ofNullable(features);
+  }
+
+  /** For a caller that has just obtained the node. Throws {@link NotExecutedException} if it has stopped since. */
+  FeatureWiring features() {
+    return currentFeatures().orElseThrow(() -> EngineLog.LOG.commandWithoutNode("The operation"));
   }
 
   /** Lets a test prepare each node before it joins. */
@@ -155,7 +173,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
   /** The start of the node itself must end, so that its admin endpoint accepts a restore. */
   private void awaitRestore(Node running) {
     if (pending == null) {
-      startupCalls.awaitRestore(running.parts().segments.pause(), () -> node == running);
+      startupCalls.awaitRestore(running.segments().pause(), () -> node == running);
     }
   }
 
@@ -212,7 +230,8 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   @Override
   public ChangingResult.Source resultsOf(String child) {
-    return nodeForCall(child).parts().service(ChangingResult.Source.class);
+    nodeForCall(child); // starts the node, or throws
+    return features().watchFeature;
   }
 
   private Node nodeForCall(String child) {
@@ -221,7 +240,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
             .map(cause -> notStarted(describeCall(child), cause))
             .orElseGet(() -> EngineLog.LOG.callWithoutNode(
                 child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet())));
-    if (running.parts().segments.pause().covers(child)) {
+    if (running.segments().pause().covers(child)) {
       awaitRestore(running);
     }
     return running;

@@ -20,9 +20,7 @@ import io.supervised.engine.child.state.StateView;
 import io.supervised.engine.codec.index.QueryLog;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.feature.query.Query;
-import io.supervised.engine.feature.query.QueryRunner;
 import io.supervised.engine.feature.query.QuerySource;
-import io.supervised.engine.feature.unit.NodeUnits;
 import io.supervised.engine.feature.unit.UnitLookup;
 import io.supervised.engine.feature.unit.UnitScope;
 import io.supervised.engine.node.Node;
@@ -83,7 +81,7 @@ record ScopedEntities<T>(
     UnitScope unit = UnitScope.current();
     return unit == null
         ? committed.get()
-        : new UnitLookup(unit, node().parts().service(NodeUnits.class), entity, localBean(), name)
+        : new UnitLookup(unit, features().units(), entity, localBean(), name)
             .find(withState, childrenOn(node())::isBean, committed);
   }
 
@@ -110,14 +108,13 @@ record ScopedEntities<T>(
     return lookUp(
             name,
             true,
-            () -> node.parts()
-                .segments
+            () -> node.segments()
                 .tryRead(name)
                 .or(() -> operationsOn(node).readState(name))
                 .filter(found -> BeanNames.all(bean).contains(found.reply().detail()))
                 .map(Committed::state))
         .filter(state -> !state.isNone())
-        .map(state -> view.cast(fields.create(name, id, state, node.parts().stateCodec)));
+        .map(state -> view.cast(fields.create(name, id, state, node.stateCodec())));
   }
 
   @Override
@@ -128,7 +125,7 @@ record ScopedEntities<T>(
         .filter(observed -> observed.sender().plan().name().equals(name))
         .map(EndedEntity::lastState)
         .filter(state -> !state.isNone())
-        .map(state -> view.cast(fields.create(name, ended.id(), state, node().parts().stateCodec)));
+        .map(state -> view.cast(fields.create(name, ended.id(), state, node().stateCodec())));
   }
 
   private StateView fieldsOf(SupervisedBean bean, Class<? extends Record> view) {
@@ -179,7 +176,7 @@ record ScopedEntities<T>(
     return new Query(new QuerySource(
         bean(),
         scope.prefix() + entity.prefix(),
-        () -> node().parts().service(QueryRunner.class),
+        () -> features().queries,
         deadline,
         ScopedEntities::queried));
   }
@@ -237,5 +234,10 @@ record ScopedEntities<T>(
   @Override
   public String toString() {
     return "entities of type '" + entity.name() + "'";
+  }
+
+  private FeatureWiring features() {
+    node(); // waits for the start, or throws
+    return slot.features();
   }
 }

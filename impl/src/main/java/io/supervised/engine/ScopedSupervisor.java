@@ -234,7 +234,7 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public CompletionStage<Void> drain() {
     return slot.node()
-        .map(running -> running.parts().drain.request())
+        .map(running -> running.drain().request())
         .orElseGet(() -> CompletableFuture.failedFuture(
             EngineLog.LOG.commandWithoutNode("The drain of the node")))
         .minimalCompletionStage();
@@ -257,7 +257,7 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public void resume() {
-    slot.node().orElseThrow(EngineLog.LOG::notRunning).parts().drain.resume();
+    slot.node().orElseThrow(EngineLog.LOG::notRunning).drain().resume();
   }
 
   @Override
@@ -411,7 +411,7 @@ public class ScopedSupervisor implements Supervisor {
     String full = scope.full(name);
     slot.checkQuery("explain");
     Explanation found =
-        slot.node().orElseThrow(EngineLog.LOG::notRunning).parts().explainer.explain(full);
+        slot.node().orElseThrow(EngineLog.LOG::notRunning).explainer().explain(full);
     return new Explanation(
         name,
         found.segment(),
@@ -424,7 +424,7 @@ public class ScopedSupervisor implements Supervisor {
 
   @Override
   public List<PlannedMove> planRebalance() {
-    return inScope(slot.node().map(node -> node.parts().planner.plan()).orElse(List.of()));
+    return inScope(slot.node().map(node -> node.planner().plan()).orElse(List.of()));
   }
 
   /** Selects the moves of this supervisor's children, and converts their names to those within the supervisor. */

@@ -165,6 +165,15 @@ class ArchitectureTest {
             ".operator.UnitDecision");
   }
 
+  @ArchTest
+  static final ArchRule the_wiring_is_no_service_locator = classes()
+      .that()
+      .haveFullyQualifiedName(ENGINE + ".node.NodeWiring")
+      .should()
+      .onlyHaveDependentClassesThat()
+      .haveNameMatching(".*\\.(Node|NodeWiring|FeatureWiring|MaintenanceWiring|AdminWiring)")
+      .because("a class receives the components that it uses, not their owner");
+
   /** Three classes ask for decisions, and the outbox for an exemption. The others describe calls or connect parts. */
   @ArchTest
   static void only_listed_classes_use_the_admission(JavaClasses classes) {

@@ -111,7 +111,7 @@ final class ReleasedDeposits {
   }
 
   NodeUnits units() {
-    return node.get().slot.current().orElseThrow().parts().service(NodeUnits.class);
+    return node.get().slot.features().units();
   }
 
   /** The decided unit. It changes one entity, and creates another. */

@@ -2,8 +2,10 @@ package io.supervised.junit;
 
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.node.Node;
+import io.supervised.engine.node.probe.NodeProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +126,7 @@ public final class TestCluster {
    */
   public void advanceTime(Duration time) {
     clock.advance(time);
-    engines().forEach(node -> node.probe().clockChanged());
+    engines().forEach(node -> DeliveryControl.probe(node).ifPresent(NodeProbe::clockChanged));
     awaitDeliveries();
   }
 
@@ -138,8 +140,8 @@ public final class TestCluster {
     lapse.awaitDeliveries();
   }
 
-  private Stream<Node> engines() {
-    return members().flatMap(node -> node.engine().stream());
+  private Stream<ClusterSupervisor> engines() {
+    return members().map(TestNode::engine);
   }
 
   ClusterClock clock() {

@@ -36,7 +36,7 @@ public final class TestControl {
   @Inject
   TestControl(ClusterSupervisor node) {
     this.node = node;
-    this.time = new TimeLapse(clock, () -> DeliveryControl.node(node).stream());
+    this.time = new TimeLapse(clock, () -> Stream.of(node));
   }
 
   /** Runs before the application's observers, which may start the node. */

@@ -9,12 +9,10 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.node.Node;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.lang.annotation.Annotation;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -119,8 +117,8 @@ public final class TestNode {
     }
   }
 
-  Optional<Node> engine() {
-    return DeliveryControl.node(supervisor);
+  ClusterSupervisor engine() {
+    return supervisor;
   }
 
   /** Whether this node sees no pending moves. */

@@ -1,5 +1,7 @@
 package io.supervised.junit;
 
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.call.broadcast.EventTraffic;
 import io.supervised.engine.feature.watch.WatchTraffic;
@@ -19,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Moves the clock of a cluster from one due time to the next. The clock stands still in between, so that slow handlers do not shift timers. */
-record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
+record TimeLapse(ClusterClock clock, Supplier<Stream<ClusterSupervisor>> supervisors) {
 
   static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration LONGEST_LAPSE = ChronoUnit.CENTURIES.getDuration();
@@ -46,33 +48,8 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
     boolean isIdle() {
       return deliveries.stream().allMatch(Progress::isIdle)
           && busyChildren().isEmpty()
-          && busyObservers().isEmpty()
-          && haveEventsArrived()
-          && watches.stream().allMatch(node -> node.submitted() == node.ended())
-          && outdatedWatches().isEmpty();
-    }
-
-    List<String> busyObservers() {
-      return events.stream().flatMap(node -> node.busy().stream()).distinct().toList();
-    }
-
-    private boolean haveEventsArrived() {
-      return events.stream()
-          .flatMap(sender -> sender.sent().entrySet().stream())
-          .allMatch(stream -> events.stream()
-              .anyMatch(
-                  node -> node.received().getOrDefault(stream.getKey(), 0L) >= stream.getValue()));
-    }
-
-    /** The children whose watchers may not have seen their present state. */
-    List<String> outdatedWatches() {
-      return watches.stream()
-          .flatMap(node -> node.open().entrySet().stream())
-          .filter(
-              open -> watches.stream().noneMatch(node -> node.current().contains(open.getKey())))
-          .map(Map.Entry::getValue)
-          .distinct()
-          .toList();
+          && EventTraffic.isIdle(events)
+          && WatchTraffic.isIdle(watches);
     }
 
     Stream<Duration> waits(Instant now) {
@@ -131,9 +108,9 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
         throw new AssertionError("The work that is due at " + clock.instant()
             + " has not ended after " + PATIENCE + ". Check the children " + scan.busyChildren()
             + ", any that are starting or stopping, the event observers "
-            + scan.busyObservers()
+            + EventTraffic.busy(scan.events()).toList()
             + ", the subscribers of "
-            + scan.outdatedWatches()
+            + WatchTraffic.busy(scan.watches()).distinct().toList()
             + ", and the actions that depend on a wait");
       }
       LockSupport.parkNanos(pause);
@@ -145,7 +122,7 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
         deliveries(),
         Stream.concat(probes().map(NodeProbe::waits), watches().map(Watches::timeouts))
             .toList(),
-        nodes.get().map(node -> node.parts().broadcaster.traffic()).toList(),
+        nodes().map(node -> node.broadcaster().traffic()).toList(),
         watches().map(Watches::traffic).toList());
   }
 
@@ -153,11 +130,15 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<Node>> nodes) {
     return probes().map(NodeProbe::scan).toList();
   }
 
+  private Stream<Node> nodes() {
+    return supervisors.get().flatMap(each -> DeliveryControl.node(each).stream());
+  }
+
   private Stream<NodeProbe> probes() {
-    return nodes.get().map(Node::probe);
+    return nodes().map(Node::probe);
   }
 
   private Stream<Watches> watches() {
-    return nodes.get().map(node -> node.parts().service(Watches.class));
+    return supervisors.get().flatMap(each -> DeliveryControl.watches(each).stream());
   }
 }

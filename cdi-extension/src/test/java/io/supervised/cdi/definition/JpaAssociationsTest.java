@@ -3,6 +3,7 @@ package io.supervised.cdi.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Keep;
+import io.supervised.engine.codec.StateTypeCheck;
 import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.AllowList;
 import jakarta.persistence.ElementCollection;

@@ -494,7 +494,7 @@ class UnitProgressTest {
   void an_entity_that_is_being_created_again_tells_the_outcome_of_a_lost_attempt() {
     Runnable unlock = lock(left);
     cell(right).sendAndEnd(left, code(() -> {}));
-    NodeUnits asking = DeliveryControl.node(node).orElseThrow().parts().service(NodeUnits.class);
+    NodeUnits asking = DeliveryControl.units(node).orElseThrow();
     Claim lost =
         new Claim(0, "cell/" + right, new UnitId("cell/" + right, 1, UUID.randomUUID(), 1));
     CompletableFuture<Boolean> ended = new CompletableFuture<>();

@@ -3,7 +3,7 @@ package io.supervised.faults.app;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
-import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.registry.ChildRegistry;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.BufferedReader;
@@ -116,7 +116,7 @@ public final class AppNode {
 
   /** The number of passivated children that the data grid has evicted from the heap, but still holds. */
   private static long passivatedInGrid(ClusterSupervisor supervisor) {
-    NodeWiring node = DeliveryControl.node(supervisor).orElseThrow().parts();
-    return node.registry.listings().forEachResident((key, entry) -> {});
+    ChildRegistry registry = DeliveryControl.node(supervisor).orElseThrow().parts().registry;
+    return registry.listings().forEachResident((key, entry) -> {});
   }
 }

@@ -7,15 +7,19 @@ import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Warning;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.node.Node;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.table.RowLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** The route that gives up lost state, or only says what that would mean. */
-public record LossRoute(Node node) implements HttpRoute {
+public record LossRoute(
+    ClusterOptions cluster, ChildRegistry registry, Supplier<Set<Integer>> acceptLoss)
+    implements HttpRoute {
 
   private record Report(
       boolean rows,
@@ -27,11 +31,10 @@ public record LossRoute(Node node) implements HttpRoute {
   @Override
   public Response handle(Request request) {
     boolean dryRun = request.isSet("dry-run");
-    ClusterOptions cluster = node.parts().configuration.cluster();
     Optional<RowLoss> loss = cluster.store().flatMap(Store::loss);
     boolean rows =
         dryRun ? loss.isPresent() : cluster.store().map(Store::acceptLoss).orElse(false);
-    int lost = (dryRun ? node.parts().registry.guard().lost() : node.acceptLoss()).size();
+    int lost = (dryRun ? registry.guard().lost() : acceptLoss.get()).size();
     List<String> consequences = new ArrayList<>();
     if (rows) {
       consequences.add(AdminLog.LOG.rowsGivenUp());

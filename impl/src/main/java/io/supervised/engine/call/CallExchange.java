@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -108,8 +107,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         .ifPresent(host -> host.deliveries()
             .sendThrough(new MessageTransport(local, outgoing, options.deadline(), callbacks)));
     this.deadlocks = new DeadlockDetector(local, sessions, incoming, streams, outgoing);
-    CallSender sender =
-        new CallSender(local, plans, incoming, outgoing, deadlocks, new CopyOnWriteArrayList<>());
+    CallSender sender = new CallSender(local, plans, incoming, outgoing, deadlocks);
     this.router = new CallRouter(sender, callbacks);
   }
 

@@ -162,7 +162,7 @@ public record CallRouter(
   }
 
   private boolean defersCommit() {
-    return sender.filters().stream().anyMatch(OutgoingFilter::defersCommit);
+    return sender.defersCommit();
   }
 
   private void recordCompletion(
@@ -214,7 +214,7 @@ public record CallRouter(
     var unusedAtEnd = result.whenComplete((value, failed) -> {
       recordCompletion(timer, child, method, failed);
       if (result.isCancelled()) {
-        sender.outgoing().withdraw(call);
+        sender.withdraw(call);
       }
     });
     return result;

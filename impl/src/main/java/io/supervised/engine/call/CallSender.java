@@ -18,6 +18,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -29,18 +30,51 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes a call through the {@link OutgoingFilter}s to its child. A child that is idle on this node is called in the
  * caller's thread; any other call goes through {@link OutgoingCalls}. Thread-safe.
- *
- * @param filters to which a feature adds its own before the node joins
  */
-public record CallSender(
-    LocalCallContext local,
-    CallPlans plans,
-    IncomingCalls incoming,
-    OutgoingCalls outgoing,
-    DeadlockDetector deadlocks,
-    List<OutgoingFilter> filters) {
+public final class CallSender {
 
   private static final int DIRECT_RETRIES = 16;
+
+  private final LocalCallContext local;
+  private final CallPlans plans;
+  private final IncomingCalls incoming;
+  private final OutgoingCalls outgoing;
+  private final DeadlockDetector deadlocks;
+  private final List<OutgoingFilter> filters = new CopyOnWriteArrayList<>();
+
+  CallSender(
+      LocalCallContext local,
+      CallPlans plans,
+      IncomingCalls incoming,
+      OutgoingCalls outgoing,
+      DeadlockDetector deadlocks) {
+    this.local = local;
+    this.plans = plans;
+    this.incoming = incoming;
+    this.outgoing = outgoing;
+    this.deadlocks = deadlocks;
+  }
+
+  /** To be called before the node joins. */
+  public void addFilter(OutgoingFilter filter) {
+    filters.add(filter);
+  }
+
+  public CallPlans plans() {
+    return plans;
+  }
+
+  LocalCallContext local() {
+    return local;
+  }
+
+  boolean defersCommit() {
+    return filters.stream().anyMatch(OutgoingFilter::defersCommit);
+  }
+
+  void withdraw(PendingCall call) {
+    outgoing.withdraw(call);
+  }
 
   /** Makes a call and waits for its result. */
   @Nullable

@@ -6,49 +6,61 @@ import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
 import io.supervised.engine.node.event.SupervisorEvent.ChildStopped;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.handoff.OpeningSegments;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.segment.entity.SegmentPassivation;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.event.ChildEvent;
 import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Forwards the lifecycle events of children to their segments, the listener and waiting calls. The host, the segments and the calls are created
  * after it, and are accessed only when an event is reported.
  *
+ * @param forget removes an activation from its host
+ * @param becameCallable notifies the calls that wait for a child
  * @param startFailed does so on the thread of the calls
  */
 record ChildReporter(
-    NodeWiring parts, EventDispatcher events, OpeningSegments opening, Consumer<String> startFailed)
+    SupervisorListener listener,
+    NodeEventFeed nodeEvents,
+    Supplier<SegmentHost> segments,
+    Consumer<LiveChild> forget,
+    Consumer<String> becameCallable,
+    EventDispatcher events,
+    OpeningSegments opening,
+    Consumer<String> startFailed)
     implements ActivationListener {
 
   @Override
   public void starting(LiveChild child) {
     opening.starting(child);
-    parts.nodeEvents.starting(child);
+    nodeEvents.starting(child);
   }
 
   @Override
   public void started(LiveChild child) {
     opening.startFinished(child);
-    parts.segments.table().on(child.plan().segment(), segment -> {
+    segments.get().table().on(child.plan().segment(), segment -> {
       segment.started(child.plan().name(), child.token());
       if (child.plan().usedUntil() == EntityFacts.EXPIRED) {
         new SegmentPassivation(segment).expireIfOverdue(child.plan().name());
       }
     });
-    if (parts.plan.listener().watchesActivations()) {
+    if (listener.watchesActivations()) {
       events.postChildEvent(new ChildStarted(event(child)));
     }
   }
 
   @Override
   public void callable(LiveChild child) {
-    parts.calls.onStartOutcome(child.plan().name());
+    becameCallable.accept(child.plan().name());
   }
 
   @Override
@@ -74,15 +86,15 @@ record ChildReporter(
 
   @Override
   public void ended(LiveChild child, ActivationOutcome ending) {
-    parts.host.forget(child);
-    parts.nodeEvents.ended(child);
+    forget.accept(child);
+    nodeEvents.ended(child);
     opening.startFinished(child);
-    if (ending.activeMillis() >= 0 && parts.plan.listener().watchesActivations()) {
+    if (ending.activeMillis() >= 0 && listener.watchesActivations()) {
       events.postChildEvent(new ChildStopped(event(child)));
     }
     String name = child.plan().name();
     int segment = child.plan().segment();
-    parts.segments.table().on(segment, held -> held.ended(name, child.token(), ending));
+    segments.get().table().on(segment, held -> held.ended(name, child.token(), ending));
     if (ending.activeMillis() < 0) {
       startFailed.accept(name);
     }
@@ -94,7 +106,7 @@ record ChildReporter(
       BiFunction<SegmentPassivation, String, CompletionStage<T>> question) {
     String name = child.plan().name();
     int segment = child.plan().segment();
-    var table = parts.segments.table();
+    var table = segments.get().table();
     return table.ask(segment, absent, held -> question.apply(new SegmentPassivation(held), name));
   }
 

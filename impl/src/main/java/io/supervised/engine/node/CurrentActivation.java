@@ -2,8 +2,10 @@ package io.supervised.engine.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.thread.AccessGuard;
 import io.supervised.engine.base.thread.Waits;
+import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.activation.ActivationPart;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.ledger.Attempts;
@@ -24,7 +26,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Gives libraries access to the activation whose code runs on the calling thread. */
-record CurrentActivation(LiveChild live, NodeWiring node) implements ChildActivation {
+record CurrentActivation(
+    LiveChild live, RegistryLookup lookup, FormatGate formats, ContextPropagation propagation)
+    implements ChildActivation {
 
   @Override
   public String child() {
@@ -44,19 +48,18 @@ record CurrentActivation(LiveChild live, NodeWiring node) implements ChildActiva
   /** A termination leaves an empty state behind, which is purged only after the segment has written a horizon. */
   @Override
   public boolean mayHaveHadState() {
-    RegistryLookup lookup = node.lookup;
     return lookup.state(child()).isPresent()
         || !lookup.horizon(lookup.segmentOf(child())).equals(TombstoneHorizon.NONE);
   }
 
   @Override
   public Optional<Instant> lastRestore() {
-    return RestoreMarker.in(node.registry).map(RestoreMarker::time);
+    return RestoreMarker.in(lookup.registry()).map(RestoreMarker::time);
   }
 
   @Override
   public int formatLevel() {
-    return node.formats.level();
+    return formats.level();
   }
 
   @Override
@@ -66,12 +69,12 @@ record CurrentActivation(LiveChild live, NodeWiring node) implements ChildActiva
 
   @Override
   public List<String> callContext() {
-    return node.configuration.calls().propagation().capture(child(), false);
+    return propagation.capture(child(), false);
   }
 
   @Override
   public void runInContext(List<String> context, Runnable code) {
-    node.configuration.calls().propagation().resume(context, code);
+    propagation.resume(context, code);
   }
 
   @Override

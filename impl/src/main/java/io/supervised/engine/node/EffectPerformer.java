@@ -15,13 +15,24 @@ import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.Leased;
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.loop.LeaseGate;
+import io.supervised.engine.node.loop.TieBreakerClient;
+import io.supervised.engine.node.schedule.TaskTimer;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.event.DuplicateEvent;
 import java.util.function.Consumer;
 
 /** Performs the effects that the core has decided: sends, starts, stops and notifications. Runs on the event loop, so it never blocks. */
 record EffectPerformer(
-    NodeWiring parts, LeaseGate gate, EventDispatcher events, MembershipEffects membership)
+    EventLoop loop,
+    Connections connections,
+    TieBreakerClient tieBreaker,
+    SegmentHost segments,
+    TaskTimer timer,
+    LeaseGate gate,
+    EventDispatcher events,
+    MembershipEffects membership)
     implements Consumer<Effect> {
 
   @Override
@@ -33,20 +44,20 @@ record EffectPerformer(
       gate.validUntil(valid.until());
       events.postChildEvent(new Leased(since, valid.until().mono()));
     } else if (effect instanceof OpenSegment open) {
-      parts.segments.open(open.segment(), open.token());
+      segments.open(open.segment(), open.token());
     } else if (effect instanceof CloseSegment close) {
-      parts.segments.close(close.segment());
+      segments.close(close.segment());
     } else if (effect instanceof AwaitIdle request) {
-      parts.segments.awaitIdle(request);
+      segments.awaitIdle(request);
     } else if (effect instanceof RetryAfter retry) {
       RetryDue due = new RetryDue(retry.segment(), retry.token());
-      parts.lifecycle.timer.after(retry.millis(), () -> parts.loop.post(due));
+      timer.after(retry.millis(), () -> loop.post(due));
     } else if (effect instanceof DuplicateResolved duplicate) {
       report(duplicate);
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
-      parts.connections.registration().ifPresent(own -> own.send(heartbeat));
+      connections.registration().ifPresent(own -> own.send(heartbeat));
     } else if (effect instanceof Reach reach) {
-      parts.connections.network().addAddresses(reach.addresses());
+      connections.network().addAddresses(reach.addresses());
     } else {
       membership.perform(effect);
     }
@@ -54,19 +65,19 @@ record EffectPerformer(
 
   private void send(Send send) {
     if (send.to().equals(NodeId.TIE_BREAKER)) {
-      parts.tieBreaker.ask(send.message());
+      tieBreaker.ask(send.message());
     } else {
-      parts.connections.network().send(send.to(), send.message());
+      connections.network().send(send.to(), send.message());
     }
   }
 
   private void report(DuplicateResolved duplicate) {
-    parts.segments.runsElsewhere(duplicate.segment());
-    parts.segments.forEachActive(duplicate.segment(), child -> {
+    segments.runsElsewhere(duplicate.segment());
+    segments.forEachActive(duplicate.segment(), child -> {
       DuplicateEvent event = new DuplicateEvent(
           child.name(), child.bean(), child.node(), child.token(), duplicate.stays());
       EngineLog.LOG.duplicateResolved(
-          child.name(), parts.connections.self().name(), event.stopped(), event.stays());
+          child.name(), connections.self().name(), event.stopped(), event.stays());
       events.postNodeEvent(new SupervisorEvent.DuplicateResolved(event));
     });
   }

@@ -1,13 +1,19 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.call.CallExchange;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
 import io.supervised.engine.core.message.Input.End;
 import io.supervised.engine.core.message.Input.Leave;
+import io.supervised.engine.node.handoff.NodeDrain;
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.loop.EventLoop;
+import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentPlan;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +24,14 @@ import java.util.function.Predicate;
  * Shuts a node down gracefully: hands its children off to other nodes, if any, then ends the calls to it, then leaves the membership. Each
  * step has a time limit. An interrupt ends only the handoff: children that were left running would also be started on other nodes.
  */
-record LeaveSequence(NodeWiring parts) {
+record LeaveSequence(
+    String nodeName,
+    Configuration configuration,
+    EventLoop loop,
+    NodeDrain drain,
+    SegmentHost segments,
+    ChildHost host,
+    CallExchange calls) {
 
   /** A busy caller reads the notice only after the replies that precede it. */
   private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(5);
@@ -32,19 +45,19 @@ record LeaveSequence(NodeWiring parts) {
    * most.
    */
   void handOff() {
-    Duration timeout = parts.configuration.rebalance().drainTimeout();
+    Duration timeout = configuration.rebalance().drainTimeout();
     long deadline = System.nanoTime() + timeout.toNanos();
-    if (timeout.isZero() || !parts.loop.state().hasQuorum()) {
+    if (timeout.isZero() || !loop.state().hasQuorum()) {
       return;
     }
-    CompletableFuture<Void> drained = parts.drain.begin();
+    CompletableFuture<Void> drained = drain.begin();
     try {
-      while (!drained.isDone() && parts.loop.state().hasQuorum()) {
+      while (!drained.isDone() && loop.state().hasQuorum()) {
         if (System.nanoTime() - deadline >= 0) {
-          OperationLog.LOG.handoffTimedOut(parts.name, timeout);
+          OperationLog.LOG.handoffTimedOut(nodeName, timeout);
           return;
         }
-        parts.loop.await(state -> drained.isDone(), POLL_INTERVAL);
+        loop.await(state -> drained.isDone(), POLL_INTERVAL);
       }
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
@@ -54,39 +67,34 @@ record LeaveSequence(NodeWiring parts) {
   /** On the last node, lets children that stop still call those that start on demand, as they can during a handoff. */
   void stopCallersFirst(List<SupervisedBean> beans) {
     Predicate<SupervisedBean> first = bean -> bean.policy().onDemand().isEmpty();
-    if (parts.loop.state().members().size() == 1 && !beans.stream().allMatch(first)) {
-      parts
-          .segments
+    if (loop.state().members().size() == 1 && !beans.stream().allMatch(first)) {
+      segments
           .threads()
-          .execute(() ->
-              parts.segments.held().forEach(segment -> segment.supervisor().stopEarly(first)));
-      parts.loop.awaitUninterruptibly(
-          state -> !parts.host.hasActivation(first),
-          parts.host.maxStopTimeout(parts.configuration.childStopTimeout()));
+          .execute(() -> segments.held().forEach(segment -> segment.supervisor().stopEarly(first)));
+      loop.awaitUninterruptibly(
+          state -> !host.hasActivation(first),
+          host.maxStopTimeout(configuration.childStopTimeout()));
     }
   }
 
   /** Stops the children and releases their segments, waiting as long as the slowest child may take. */
   void stopChildren() {
-    Duration stop = parts.configuration.childStopTimeout();
-    Duration timeout = parts
-        .host
-        .maxStopTimeout(stop)
-        .plus(SegmentPlan.stateWriteTimeout(stop))
-        .plusSeconds(1);
-    parts.loop.post(new Leave());
-    if (!parts.loop.awaitUninterruptibly(State::hasNothingLeftToStop, timeout)) {
-      EngineLog.LOG.childrenNotStopped(parts.name, timeout);
+    Duration stop = configuration.childStopTimeout();
+    Duration timeout =
+        host.maxStopTimeout(stop).plus(SegmentPlan.stateWriteTimeout(stop)).plusSeconds(1);
+    loop.post(new Leave());
+    if (!loop.awaitUninterruptibly(State::hasNothingLeftToStop, timeout)) {
+      EngineLog.LOG.childrenNotStopped(nodeName, timeout);
     }
   }
 
   /** Precedes the release of the last segments, after which the next epoch removes this node. Other nodes wait for its observers only while it is a member. */
   void awaitObservers() {
-    Duration timeout = parts.configuration.childStopTimeout();
-    CompletableFuture<Void> idle = parts.host.deliveries().observerTurns().close();
-    var unused = idle.whenComplete((none, failure) -> parts.loop.wake());
-    if (!parts.loop.awaitUninterruptibly(state -> idle.isDone(), timeout)) {
-      EngineLog.LOG.observersNotEnded(parts.name, timeout);
+    Duration timeout = configuration.childStopTimeout();
+    CompletableFuture<Void> idle = host.deliveries().observerTurns().close();
+    var unused = idle.whenComplete((none, failure) -> loop.wake());
+    if (!loop.awaitUninterruptibly(state -> idle.isDone(), timeout)) {
+      EngineLog.LOG.observersNotEnded(nodeName, timeout);
     }
   }
 
@@ -94,25 +102,25 @@ record LeaveSequence(NodeWiring parts) {
   void endCalls() {
     // The stopped children have returned the one-way calls of this node, which must reach their
     // successors.
-    parts.loop.awaitUninterruptibly(
-        state -> state.members().size() < 2 || !state.hasQuorum() || !parts.calls.hasUndelivered(),
+    loop.awaitUninterruptibly(
+        state -> state.members().size() < 2 || !state.hasQuorum() || !calls.hasUndelivered(),
         ONE_WAY_HANDOFF_TIMEOUT);
-    CompletableFuture<Void> acknowledged = parts.calls.leave();
-    var unused = acknowledged.whenComplete((none, failure) -> parts.loop.wake());
-    Duration timeout = parts.loop.state().hasQuorum() ? CALLER_TIMEOUT : CUT_OFF_TIMEOUT;
-    if (!parts.loop.awaitUninterruptibly(state -> acknowledged.isDone(), timeout)) {
-      EngineLog.LOG.debugf("node '%s' leaves before all others have noted it", parts.name);
+    CompletableFuture<Void> acknowledged = calls.leave();
+    var unused = acknowledged.whenComplete((none, failure) -> loop.wake());
+    Duration timeout = loop.state().hasQuorum() ? CALLER_TIMEOUT : CUT_OFF_TIMEOUT;
+    if (!loop.awaitUninterruptibly(state -> acknowledged.isDone(), timeout)) {
+      EngineLog.LOG.debugf("node '%s' leaves before all others have noted it", nodeName);
     }
   }
 
   /** Waits up to one lease for an epoch without this node, then sends a farewell to the nodes that it can reach. */
   void depart() {
-    Duration timeout = parts.configuration.ownership().lease();
-    if (!parts.loop.awaitUninterruptibly(state -> state.status() == MemberStatus.GONE, timeout)) {
-      parts.loop.post(new End());
-      parts.loop.awaitUninterruptibly(
+    Duration timeout = configuration.ownership().lease();
+    if (!loop.awaitUninterruptibly(state -> state.status() == MemberStatus.GONE, timeout)) {
+      loop.post(new End());
+      loop.awaitUninterruptibly(
           state -> state.status() == MemberStatus.GONE, Duration.ofSeconds(1));
     }
-    parts.configuration.cluster().store().ifPresent(Store::prepareClose);
+    configuration.cluster().store().ifPresent(Store::prepareClose);
   }
 }

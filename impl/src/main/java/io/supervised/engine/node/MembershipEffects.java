@@ -22,9 +22,12 @@ import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
 import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumRegained;
+import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
 import io.supervised.engine.registry.history.KnownMembers;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.event.QuorumEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +44,12 @@ final class MembershipEffects {
   /** Completed when the node is admitted for the first time, or refused. */
   final CompletableFuture<Void> joined = new CompletableFuture<>();
 
-  private final NodeWiring parts;
+  private final String nodeName;
+  private final EventLoop loop;
+  private final Connections connections;
+  private final SegmentHost segments;
+  private final NodeMonitor monitor;
+  private final NodeEventFeed nodeEvents;
   private final EventDispatcher events;
   private final PartitionSnapshot partitionSnapshot;
   private final Consumer<MembersChanged> components;
@@ -52,11 +60,21 @@ final class MembershipEffects {
   private final Set<String> refusals = new HashSet<>();
 
   MembershipEffects(
-      NodeWiring parts,
+      String nodeName,
+      EventLoop loop,
+      Connections connections,
+      SegmentHost segments,
+      NodeMonitor monitor,
+      NodeEventFeed nodeEvents,
       EventDispatcher events,
       PartitionSnapshot partitionSnapshot,
       Consumer<MembersChanged> components) {
-    this.parts = parts;
+    this.nodeName = nodeName;
+    this.loop = loop;
+    this.connections = connections;
+    this.segments = segments;
+    this.monitor = monitor;
+    this.nodeEvents = nodeEvents;
     this.events = events;
     this.partitionSnapshot = partitionSnapshot;
     this.components = components;
@@ -69,18 +87,18 @@ final class MembershipEffects {
       report(change.present());
     } else if (effect instanceof NewIncarnation incarnation) {
       EngineLog.LOG.rejoining(
-          parts.name,
+          nodeName,
           quorumLost
               ? lossCause
-              : parts.monitor.diagnosis.cause(nodes(parts.loop.state().members()), Instant.now()));
+              : monitor.diagnosis.cause(nodes(loop.state().members()), Instant.now()));
       partitionSnapshot.evicted();
-      parts.connections.network().switchIncarnation(incarnation.self());
+      connections.network().switchIncarnation(incarnation.self());
     } else if (effect instanceof Effect.ProbeGrid probe) {
       watchLinks(probe.nodes());
     } else if (effect instanceof Effect.LeaveGrid leave) {
-      parts.connections.cluster().isolate();
-      Member self = parts.loop.state().self();
-      parts.monitor.membership.linksBroken(
+      connections.cluster().isolate();
+      Member self = loop.state().self();
+      monitor.membership.linksBroken(
           leave.unreachable().stream().map(other -> List.of(other, self)).toList());
     } else if (effect instanceof Refused refused) {
       refuse(refused.reason());
@@ -88,32 +106,31 @@ final class MembershipEffects {
   }
 
   private void watchLinks(List<Member> nodes) {
-    State state = parts.loop.state();
+    State state = loop.state();
     Duration lease = Duration.ofMillis(state.self().settings().lease());
-    parts
-        .connections
+    connections
         .cluster()
-        .probe(nodes, lease, responding -> parts.loop.post(new Input.GridReached(responding)));
+        .probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
     if (state.hasQuorum()) {
-      parts.connections.cluster().evictSilentNonMembers(state.members(), lease);
+      connections.cluster().evictSilentNonMembers(state.members(), lease);
     }
-    parts.connections.network().expectSilence(idlePeers(state));
-    parts.monitor.membership.linksBroken(LinkWatcher.brokenLinks(state));
+    connections.network().expectSilence(idlePeers(state));
+    monitor.membership.linksBroken(LinkWatcher.brokenLinks(state));
   }
 
   private void report(MembersChanged change) {
-    parts.connections.cluster().rejoin(change.members());
+    connections.cluster().rejoin(change.members());
     components.accept(change);
     for (Member member : change.removed()) {
-      DepartureKind departure = parts.connections.departures().classify(member);
-      EpochRecord epoch = parts.loop.state().epoch();
+      DepartureKind departure = connections.departures().classify(member);
+      EpochRecord epoch = loop.state().epoch();
       // The grid's own detection misses a death if another process takes the ports at once.
       if (epoch != null && epoch.hasEvicted(member, departure == DepartureKind.LEFT)) {
-        parts.connections.cluster().evict(member);
+        connections.cluster().evict(member);
       }
-      parts.monitor.membership.gone(member, departure);
+      monitor.membership.gone(member, departure);
       events.postNodeEvent(new NodeDown(member.asNode(), departure));
-      if (departure != DepartureKind.LEFT && !member.name().equals(parts.name)) {
+      if (departure != DepartureKind.LEFT && !member.name().equals(nodeName)) {
         EngineLog.LOG.nodeFailed(
             member.name(),
             NodePorts.of(member.address()),
@@ -123,12 +140,11 @@ final class MembershipEffects {
     }
     change.added().forEach(member -> events.postNodeEvent(new NodeUp(member.asNode())));
     KnownMembers members = new KnownMembers(change.round(), nodes(change.members()));
-    events.postNodeTask(listener -> parts.nodeEvents.publish(members));
-    change.added().forEach(parts.monitor.membership::joined);
-    parts.monitor.membership.listsChanged(
-        HostListTracker.inForce(parts.loop.state()), change.members());
-    parts.connections.network().expectSilence(idlePeers(parts.loop.state()));
-    if (parts.loop.state().leads()) {
+    events.postNodeTask(listener -> nodeEvents.publish(members));
+    change.added().forEach(monitor.membership::joined);
+    monitor.membership.listsChanged(HostListTracker.inForce(loop.state()), change.members());
+    connections.network().expectSilence(idlePeers(loop.state()));
+    if (loop.state().leads()) {
       events.postNodeEvent(new BecameLeader());
     }
     if (!joined.complete(null)) {
@@ -149,35 +165,35 @@ final class MembershipEffects {
 
   /** Does not report the first quorum of a node, which is part of its join. */
   private void report(boolean quorum) {
-    QuorumEvent event = new QuorumEvent(
-        parts.loop.state().self().asNode(), nodes(parts.loop.state().members()));
+    QuorumEvent event =
+        new QuorumEvent(loop.state().self().asNode(), nodes(loop.state().members()));
     if (!quorum) {
       quorumLost = true;
-      lossCause = parts.monitor.diagnosis.cause(event.members(), Instant.now());
-      parts.monitor.membership.quorumLost(parts.name, lossCause);
-      parts.segments.onLeaseExpiring();
+      lossCause = monitor.diagnosis.cause(event.members(), Instant.now());
+      monitor.membership.quorumLost(nodeName, lossCause);
+      segments.onLeaseExpiring();
       partitionSnapshot.quorumLost(incarnations());
-      EngineLog.LOG.quorumLost(parts.name, lossCause);
+      EngineLog.LOG.quorumLost(nodeName, lossCause);
       events.postNodeEvent(new QuorumLost(event, lossCause));
     } else if (quorumLost) {
       quorumLost = false;
       refusals.clear();
-      parts.monitor.membership.quorumRegained();
-      parts.segments.onQuorumRegained();
+      monitor.membership.quorumRegained();
+      segments.onQuorumRegained();
       partitionSnapshot.quorumRegained(incarnations());
-      EngineLog.LOG.quorumRegained(parts.name, event.members());
+      EngineLog.LOG.quorumRegained(nodeName, event.members());
       events.postNodeEvent(new QuorumRegained(event));
     }
   }
 
   private Set<NodeId> incarnations() {
-    return parts.loop.state().members().stream().map(Member::id).collect(Collectors.toSet());
+    return loop.state().members().stream().map(Member::id).collect(Collectors.toSet());
   }
 
   private void refuse(String reason) {
-    if (!joined.completeExceptionally(EngineLog.LOG.refused(parts.name, reason))
+    if (!joined.completeExceptionally(EngineLog.LOG.refused(nodeName, reason))
         && refusals.add(reason)) {
-      EngineLog.LOG.refusedLater(parts.name, reason);
+      EngineLog.LOG.refusedLater(nodeName, reason);
     }
   }
 

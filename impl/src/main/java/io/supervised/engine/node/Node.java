@@ -8,13 +8,17 @@ import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.broadcast.Broadcaster;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Input.Rebalance;
 import io.supervised.engine.core.message.Input.Tick;
 import io.supervised.engine.core.state.SegmentRoutes;
+import io.supervised.engine.node.handoff.NodeDrain;
 import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
@@ -32,6 +36,9 @@ import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
+import io.supervised.engine.segment.directory.PlacementExplainer;
+import io.supervised.engine.segment.directory.RebalancePlanner;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.spi.ChildActivation;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +104,7 @@ public final class Node {
     }
   }
 
-  /** Returns the components, for the root package to connect the admin area to them. */
+  /** Returns the components, only for the wiring classes of the root package and for tests. */
   public NodeWiring parts() {
     return parts;
   }
@@ -121,6 +128,34 @@ public final class Node {
         event, tags, child == null ? null : child.heldEvents(), child == running);
   }
 
+  public ChildHost host() {
+    return parts.host;
+  }
+
+  public SegmentHost segments() {
+    return parts.segments;
+  }
+
+  public Codec stateCodec() {
+    return parts.stateCodec;
+  }
+
+  public Broadcaster broadcaster() {
+    return parts.broadcaster;
+  }
+
+  public PlacementExplainer explainer() {
+    return parts.explainer;
+  }
+
+  public RebalancePlanner planner() {
+    return parts.planner;
+  }
+
+  public NodeDrain drain() {
+    return parts.drain;
+  }
+
   public NodeMonitor monitor() {
     return parts.monitor;
   }
@@ -136,7 +171,11 @@ public final class Node {
 
   /** Returns the activation whose code runs on this thread. */
   public Optional<ChildActivation> currentActivation() {
-    return parts.currentChild.get().map(child -> new CurrentActivation(child, parts));
+    return parts
+        .currentChild
+        .get()
+        .map(child -> new CurrentActivation(
+            child, parts.lookup, parts.formats, parts.configuration.calls().propagation()));
   }
 
   public NodeProbe probe() {
@@ -292,7 +331,7 @@ public final class Node {
   /** Stops the children, releases their segments, leaves the membership, and then closes the remaining resources. */
   public void leave() {
     ClusterNode self = parts.directory.localNode();
-    LeaveSequence leaving = new LeaveSequence(parts);
+    LeaveSequence leaving = leaveSequence();
     console.restore();
     leaving.handOff();
     leaving.awaitObservers();
@@ -309,7 +348,7 @@ public final class Node {
   /** Cleans up after a failed join. */
   public void abortJoin() {
     if (parts.loop.hasStarted()) {
-      LeaveSequence leaving = new LeaveSequence(parts);
+      LeaveSequence leaving = leaveSequence();
       leaving.stopChildren();
       leaving.depart();
     }
@@ -319,7 +358,18 @@ public final class Node {
   /** Ends the node like a killed process, for a test, and then stops its children. */
   public void crash() {
     parts.faults.appearDead();
-    new LeaveSequence(parts).stopChildren();
+    leaveSequence().stopChildren();
     parts.lifecycle.stop();
+  }
+
+  private LeaveSequence leaveSequence() {
+    return new LeaveSequence(
+        parts.name,
+        parts.configuration,
+        parts.loop,
+        parts.drain,
+        parts.segments,
+        parts.host,
+        parts.calls);
   }
 }

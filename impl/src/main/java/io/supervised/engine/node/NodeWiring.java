@@ -14,6 +14,7 @@ import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
@@ -97,7 +98,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -107,7 +107,8 @@ import java.util.stream.Collectors;
 /**
  * Creates the components of a node, connects them, and registers their tasks, problems and shutdown with the
  * {@link NodeLifecycle}. None may be used before all exist. Each component receives those that it uses. The fields are
- * what {@link Node} drives, and the public ones are those that features, the admin area and the root package use.
+ * what {@link Node} drives, and the public ones are those with which the root package connects the features and the
+ * admin area.
  */
 public final class NodeWiring {
 
@@ -133,10 +134,10 @@ public final class NodeWiring {
   public final TaskTimer callTimer;
   public final List<WriteObserver> writeObservers = new CopyOnWriteArrayList<>();
   public final Hazards hazards;
-  public final Broadcaster broadcaster;
-  public final PlacementExplainer explainer;
-  public final RebalancePlanner planner;
-  public final NodeDrain drain;
+  final Broadcaster broadcaster;
+  final PlacementExplainer explainer;
+  final RebalancePlanner planner;
+  final NodeDrain drain;
   final Connections connections;
   final TieBreakerClient tieBreaker;
   final ClusterChildEvents clusterEvents;
@@ -154,10 +155,8 @@ public final class NodeWiring {
   /** Receive each state of the protocol, on the event loop. */
   final List<Consumer<State>> observers;
 
-  final OnDemandChildren onDemand;
-  final NodeEventFeed nodeEvents;
+  private final OnDemandChildren onDemand;
 
-  private final Map<Class<?>, Object> services = new ConcurrentHashMap<>();
   private volatile UnaryOperator<Callee> endpoints = UnaryOperator.identity();
 
   NodeWiring(
@@ -213,8 +212,18 @@ public final class NodeWiring {
     // scheduler fits.
     this.callTimer = new TaskTimer(prefix + "calls");
     Consumer<String> startFailed = child -> callTimer.after(0, () -> onStartOutcome(child));
-    this.nodeEvents = nodeEventFeed();
-    this.host = childHost(gate, new ChildReporter(this, events, opening, startFailed));
+    NodeEventFeed nodeEvents = new NodeEventFeed(plan.listener(), this::segments);
+    this.host = childHost(
+        gate,
+        new ChildReporter(
+            plan.listener(),
+            nodeEvents,
+            this::segments,
+            this::forget,
+            this::onStartOutcome,
+            events,
+            opening,
+            startFailed));
 
     // events
     events.hold(); // a rejoin after late data would otherwise report the members twice
@@ -252,7 +261,15 @@ public final class NodeWiring {
     HandoffReasons handoffReasons = new HandoffReasons(loop::state, routeHistory);
     HandoffLog handoffs = new HandoffLog(name, handoffReasons, timer);
     SegmentReporter reporter = new SegmentReporter(
-        this, events, opening, handoffs, handoffReasons, discarded, startFailed);
+        loop,
+        names,
+        writeObservers,
+        events,
+        opening,
+        handoffs,
+        handoffReasons,
+        discarded,
+        startFailed);
     this.segments = new SegmentHost(new SegmentServices(
         segmentPlan(groups, declared),
         loop::stateNow,
@@ -278,7 +295,16 @@ public final class NodeWiring {
 
     // calls, which read the protocol's state as soon as their channel is open
     loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
-    this.routes = new RoutingTable(this, gate, knownNodes);
+    this.routes = new RoutingTable(
+        loop,
+        names,
+        segments,
+        registry,
+        host,
+        connections.network(),
+        this::onDemand,
+        gate,
+        knownNodes);
     this.calls = connections.cluster().openFrames("", this::exchange);
     Optional<EventHistory> history = plan.listener().history();
     this.historySync = history.map(kept ->
@@ -309,7 +335,8 @@ public final class NodeWiring {
         System::nanoTime);
     this.operations = operations();
     ChildOperations own = new ChildOperations(operations, registrars, this::child);
-    new RolloutWiring(this).install(own, declared);
+    new RolloutWiring(configuration, loop, lifecycle, host, segments, lookup, stateCodec, hazards)
+        .install(own, declared, threads.internalCallbacks());
 
     // passivation and deliveries
     UnaryOperator<String> localName = fullName -> scope(fullName).local(fullName);
@@ -323,7 +350,9 @@ public final class NodeWiring {
         localName,
         threads.internalCallbacks(),
         calls::onStartOutcome);
-    DueWakeup wakeup = new PassivationWiring(this).install(onDemand);
+    DueWakeup wakeup = new PassivationWiring(
+            name, configuration, lifecycle, host, segments, registry)
+        .install(onDemand);
     host.deliveries().lookUpIn(new ReceiverDirectory(names.beans(), directory, lookup, localName));
     host.deliveries().deliverEventsTo(plan.subscriptions().durable());
     host.deliveries().observerTurns().askOtherNodes(survey::mayBeObserving);
@@ -341,14 +370,30 @@ public final class NodeWiring {
 
     // what drives the node from its join on
     this.observers = List.of(grid::onState, knownNodes::update, routeHistory::update);
-    MembershipEffects members = new MembershipEffects(this, events, partitionSnapshot, change -> {
-      change.removed().forEach(member -> stranded.onDeparted(member.name()));
-      membersChanged(change);
-    });
-    this.effects = new EffectPerformer(this, gate, events, members);
+    MembershipEffects members = new MembershipEffects(
+        name,
+        loop,
+        connections,
+        segments,
+        monitor,
+        nodeEvents,
+        events,
+        partitionSnapshot,
+        change -> {
+          change.removed().forEach(member -> stranded.onDeparted(member.name()));
+          membersChanged(change);
+        });
+    this.effects =
+        new EffectPerformer(loop, connections, tieBreaker, segments, timer, gate, events, members);
     Cluster cluster = connections.cluster();
     this.registryStartup = new RegistryStartup(
-        this,
+        name,
+        configuration,
+        connections,
+        loop,
+        lifecycle,
+        registry,
+        segments,
         progress,
         discarded,
         () -> cluster.startData(
@@ -360,23 +405,23 @@ public final class NodeWiring {
     this.faults = new NodeFaults(connections.network(), cluster, clock, gate, events, host);
   }
 
-  /** Offers a component of a {@link NodeFeature} to later features and to the areas above. */
-  public <S> void provide(Class<S> type, S service) {
-    services.put(type, service);
-  }
-
-  /** Returns what a feature has {@linkplain #provide provided}, and throws if that feature is not installed. */
-  public <S> S service(Class<S> type) {
-    return type.cast(requireNonNull(services.get(type), () -> "no feature provides " + type));
-  }
-
   /** Lets a higher area answer further calls under the names of the registrars. To be called before the join. */
   public void serveAtRegistrars(UnaryOperator<Callee> wrapper) {
     endpoints = wrapper;
   }
 
-  private NodeEventFeed nodeEventFeed() {
-    return new NodeEventFeed(plan.listener(), () -> segments);
+  // Through the next four methods, components reach others that are created after them.
+
+  private SegmentHost segments() {
+    return segments;
+  }
+
+  private OnDemandChildren onDemand() {
+    return onDemand;
+  }
+
+  private void forget(LiveChild child) {
+    host.forget(child);
   }
 
   private void onStartOutcome(String child) {

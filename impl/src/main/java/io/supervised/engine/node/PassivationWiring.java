@@ -1,9 +1,13 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.Archiver;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.SharedSignal;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import io.supervised.engine.segment.memory.MemoryGuard;
 import io.supervised.engine.segment.passivation.DueWakeup;
@@ -12,30 +16,36 @@ import io.supervised.engine.segment.passivation.UnusedChildren;
 import java.util.Set;
 
 /** Connects the components that keep the memory of a node bounded. */
-record PassivationWiring(NodeWiring node) {
+record PassivationWiring(
+    String nodeName,
+    Configuration configuration,
+    NodeLifecycle lifecycle,
+    ChildHost host,
+    SegmentHost segments,
+    ChildRegistry registry) {
 
   private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
 
   /** Schedules the passivation of idle children, their eviction, and the activation of those that are due. */
   DueWakeup install(OnDemandChildren onDemand) {
     MemoryGuard memory = memoryGuard(onDemand.unused());
-    SegmentMaintenance maintenance = node.segments.maintenance();
-    DueWakeup due = new DueWakeup(onDemand, node.segments, node.host, memory::isExhausted);
-    node.segments.setPassivation(due::index);
-    node.host.deliveries().includeParked(due::parked);
-    node.host.deliveries().onAdvance(due::check);
-    node.lifecycle.onJoin(due::start);
-    node.lifecycle.every(DueWakeup.INTERVAL, due::check);
+    SegmentMaintenance maintenance = segments.maintenance();
+    DueWakeup due = new DueWakeup(onDemand, segments, host, memory::isExhausted);
+    segments.setPassivation(due::index);
+    host.deliveries().includeParked(due::parked);
+    host.deliveries().onAdvance(due::check);
+    lifecycle.onJoin(due::start);
+    lifecycle.every(DueWakeup.INTERVAL, due::check);
 
     if (onDemand.unused().mayEnd()) {
-      node.lifecycle.everyBlocking(UnusedChildren.CHECK_INTERVAL, onDemand.unused()::endUnused);
+      lifecycle.everyBlocking(UnusedChildren.CHECK_INTERVAL, onDemand.unused()::endUnused);
     }
-    node.lifecycle.onJoin(() -> {
-      if (node.registry.evicts()) {
-        node.lifecycle.timer.every(SegmentMaintenance.EVICTION_INTERVAL, maintenance::evict);
+    lifecycle.onJoin(() -> {
+      if (registry.evicts()) {
+        lifecycle.timer.every(SegmentMaintenance.EVICTION_INTERVAL, maintenance::evict);
       }
-      if (node.registry.archive().isPresent()) {
-        node.lifecycle.blocking.every(
+      if (registry.archive().isPresent()) {
+        lifecycle.blocking.every(
             Archiver.CHECK_INTERVAL, () -> maintenance.evictFromGrid(Archiver.RETENTION));
       }
     });
@@ -43,21 +53,21 @@ record PassivationWiring(NodeWiring node) {
   }
 
   private MemoryGuard memoryGuard(MemoryGuard.Relief relief) {
-    int limit = node.configuration.supervision().memoryLimit();
+    int limit = configuration.supervision().memoryLimit();
     MemoryGuard memory = new MemoryGuard(
-        node.name,
+        nodeName,
         limit,
-        node.host.room(),
+        host.room(),
         relief,
         this::canEvict,
-        node.registry.listings()::localBytes,
+        registry.listings()::localBytes,
         System::nanoTime);
-    node.segments.setMemoryGuard(memory);
+    segments.setMemoryGuard(memory);
     if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
-      node.lifecycle.onJoin(() -> {
-        SharedSignal signal = node.registry.signal("memory");
+      lifecycle.onJoin(() -> {
+        SharedSignal signal = registry.signal("memory");
         HeapActivity heap = HeapActivity.ofThisJvm();
-        node.lifecycle.blocking.every(
+        lifecycle.blocking.every(
             MemoryGuard.INTERVAL,
             NodeLifecycle.RESTING_PERIOD,
             () -> heap.isRecent() || memory.isActing(),
@@ -68,8 +78,8 @@ record PassivationWiring(NodeWiring node) {
   }
 
   private boolean canEvict() {
-    return node.registry.evicts()
-        && node.configuration.cluster().store().stream()
+    return registry.evicts()
+        && configuration.cluster().store().stream()
             .flatMap(store -> store.problems().stream())
             .noneMatch(problem -> PREVENT_EVICTION.contains(problem.kind()));
   }

@@ -9,6 +9,8 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.health.StoreKindCheck;
 import io.supervised.engine.node.log.EngineLog;
+import io.supervised.engine.node.loop.EventLoop;
+import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PurgedStateSweep;
 import io.supervised.engine.node.recovery.RejoinGuard;
@@ -16,12 +18,15 @@ import io.supervised.engine.node.recovery.RestartMarks;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.node.recovery.TableReload;
+import io.supervised.engine.node.schedule.NodeLifecycle;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,7 +39,13 @@ import org.jspecify.annotations.Nullable;
  * opens and loads the registry first, so that no cluster bootstraps without the stored entries.
  */
 record RegistryStartup(
-    NodeWiring parts,
+    String nodeName,
+    Configuration configuration,
+    Connections connections,
+    EventLoop loop,
+    NodeLifecycle lifecycle,
+    ChildRegistry registry,
+    SegmentHost segments,
     StartProgress progress,
     DiscardedStateDetector discarded,
     Supplier<ImportTarget> startData,
@@ -50,18 +61,18 @@ record RegistryStartup(
   Optional<RestartMarks> restore() throws InterruptedException {
     AtomicReference<@Nullable ImportTarget> map = new AtomicReference<>();
     trackReplicas(() -> requireNonNull(map.get(), "not open"));
-    Optional<Store> store = parts.configuration.cluster().store();
+    Optional<Store> store = configuration.cluster().store();
     return store.isEmpty() ? Optional.empty() : load(store.get(), map::set);
   }
 
   private Optional<RestartMarks> load(Store store, Consumer<ImportTarget> started)
       throws InterruptedException {
-    Cluster cluster = parts.connections.cluster();
+    Cluster cluster = connections.cluster();
     progress.begin("loading its store, and has read %d entries", store::progress);
     Restored restored = new StoreRecovery(
             store,
-            parts.name,
-            parts.configuration.cluster().startTimeout(),
+            nodeName,
+            configuration.cluster().startTimeout(),
             cluster::segmentOf,
             cluster::segmentOfKey,
             cluster.importTurns(),
@@ -70,42 +81,41 @@ record RegistryStartup(
         .restore(() -> {
           ImportTarget data = start(started);
           if (!store.isShared()) {
-            PurgedStateSweep sweep = new PurgedStateSweep(
-                new RegistryLookup(parts.registry, parts.segments::homeOf), data);
-            parts.lifecycle.everyBlocking(
-                PurgedStateSweep.INTERVAL, () -> sweep.check(parts.loop.state()));
+            PurgedStateSweep sweep =
+                new PurgedStateSweep(new RegistryLookup(registry, segments::homeOf), data);
+            lifecycle.everyBlocking(PurgedStateSweep.INTERVAL, () -> sweep.check(loop.state()));
           }
           progress.begin(
               "importing its stored entries into the registry, and holds %d entries",
               cluster::localEntries);
           return data;
         });
-    store.migrateWhile(() -> parts.loop.state().leads()
-        && parts.loop.state().members().stream().allMatch(StoreKindCheck::usesDatabase));
+    store.migrateWhile(() -> loop.state().leads()
+        && loop.state().members().stream().allMatch(StoreKindCheck::usesDatabase));
     discarded.reportStored(restored.discarded(), restored.lastRound());
     if (restored.lastRound() > 0) {
       long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
-      parts.loop.initialize(parts.loop.state().withStoredRound(restored.lastRound(), margin));
+      loop.initialize(loop.state().withStoredRound(restored.lastRound(), margin));
     }
     return restored.marks();
   }
 
   private void trackReplicas(Supplier<ImportTarget> map) {
-    ClusterOptions options = parts.configuration.cluster();
-    Cluster cluster = parts.connections.cluster();
+    ClusterOptions options = configuration.cluster();
+    Cluster cluster = connections.cluster();
     ReplicaContext context = new ReplicaContext(
-        parts.name,
+        nodeName,
         options.replicas().copies(),
-        parts.configuration.ownership().available(),
+        configuration.ownership().available(),
         options.startTimeout(),
         options.store(),
-        parts.loop::stateNow,
+        loop::stateNow,
         cluster::segmentOfKey,
         cluster::reaches,
-        parts.segments.maintenance()::recovered);
+        segments.maintenance()::recovered);
     ReplicaGuard replicas = cluster.trackReplicas(context);
-    boolean readsArchive = archives(parts.loop.state().self());
-    parts.registry.guardWith(readsArchive ? replicas : guardRejoins(replicas, map));
+    boolean readsArchive = archives(loop.state().self());
+    registry.guardWith(readsArchive ? replicas : guardRejoins(replicas, map));
   }
 
   static boolean archives(Member member) {
@@ -113,48 +123,46 @@ record RegistryStartup(
   }
 
   private RejoinGuard guardRejoins(ReplicaGuard replicas, Supplier<ImportTarget> map) {
-    Store table = parts.configuration.cluster().store().filter(Store::isShared).orElse(null);
+    Store table = configuration.cluster().store().filter(Store::isShared).orElse(null);
     RejoinGuard guard = new RejoinGuard(
         replicas,
-        parts.loop::state,
+        loop::state,
         RegistryStartup::archives,
         table == null
-            ? parts.connections.proof()::requireNoSoleCopy
+            ? connections.proof()::requireNoSoleCopy
             : archiving -> new TableReload(table, map.get(), replicas).run(),
-        task ->
-            DaemonThreads.create(task, "supervised-" + parts.name + "-rejoin").start());
-    parts.lifecycle.everyBlocking(RejoinGuard.INTERVAL, guard::review);
-    parts.lifecycle.reportsOne(guard::problem);
+        task -> DaemonThreads.create(task, "supervised-" + nodeName + "-rejoin").start());
+    lifecycle.everyBlocking(RejoinGuard.INTERVAL, guard::review);
+    lifecycle.reportsOne(guard::problem);
     return guard;
   }
 
   /** To be called by a member; opens the data unless {@link #restore} has. */
   void open(Optional<RestartMarks> marks) {
-    if (!parts.registry.isOpen()) {
+    if (!registry.isOpen()) {
       start(data -> {});
     }
-    parts.connections.cluster().replicas().ifPresent(ReplicaManager::start);
+    connections.cluster().replicas().ifPresent(ReplicaManager::start);
     try {
-      marks.ifPresent(restored -> restored.publish(parts.loop.state().foundingRound()));
+      marks.ifPresent(restored -> restored.publish(loop.state().foundingRound()));
     } catch (RuntimeException gridBusy) {
-      EngineLog.LOG.marksNotPublished(parts.name, gridBusy);
+      EngineLog.LOG.marksNotPublished(nodeName, gridBusy);
     }
   }
 
   private ImportTarget start(Consumer<ImportTarget> started) {
-    Cluster cluster = parts.connections.cluster();
+    Cluster cluster = connections.cluster();
     progress.begin("opening the registry, and holds %d entries", cluster::localEntries);
     try {
       ImportTarget data = startData.get();
       started.accept(data);
       releaseEvents.run(); // before a child can start, so that node events come first
-      parts.registry.open(data, cluster.commitTargets(), parts.segments.writes());
+      registry.open(data, cluster.commitTargets(), segments.writes());
       return data;
     } catch (StartupException explained) {
       throw explained;
     } catch (RuntimeException failed) {
-      throw EngineLog.LOG.registryNotStarted(
-          parts.name, String.valueOf(failed.getMessage()), failed);
+      throw EngineLog.LOG.registryNotStarted(nodeName, String.valueOf(failed.getMessage()), failed);
     }
   }
 }

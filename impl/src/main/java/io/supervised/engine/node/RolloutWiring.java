@@ -1,66 +1,79 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.problem.Hazards;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.node.application.ApplicationMarker;
 import io.supervised.engine.node.application.MemberComparison;
+import io.supervised.engine.node.loop.EventLoop;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.schedule.NodeLifecycle;
+import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ClusterRollout;
 import io.supervised.engine.segment.command.RolloutEnd;
 import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.placement.UnclaimedStates;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
 /** Connects the components that handle members whose beans or releases differ. */
-record RolloutWiring(NodeWiring node) {
+record RolloutWiring(
+    Configuration configuration,
+    EventLoop loop,
+    NodeLifecycle lifecycle,
+    ChildHost host,
+    SegmentHost segments,
+    RegistryLookup lookup,
+    Codec stateCodec,
+    Hazards hazards) {
 
-  void install(ChildOperations own, Map<Integer, List<DeclaredChild>> declared) {
-    Executor internal = node.threads.internalCallbacks();
-    ClusterRollout rollout = new ClusterRollout(
-        node.loop::state, node.configuration.placement(), own, internal, node.hazards);
-    node.host.setRollout(rollout);
-    node.stateCodec
+  void install(ChildOperations own, Map<Integer, List<DeclaredChild>> declared, Executor internal) {
+    ClusterRollout rollout =
+        new ClusterRollout(loop::state, configuration.placement(), own, internal, hazards);
+    host.setRollout(rollout);
+    stateCodec
         .carried()
         .enable(
-            () -> rollout.isForeign(null),
+            rollout::hasSeveralReleases,
             type -> rollout.reportLoss(EvolutionLog.LOG.notCarried(type), type));
 
-    RolloutEnd end =
-        new RolloutEnd(node.loop::state, node.configuration.placement(), own, node.host, internal);
-    node.lifecycle.everyBlocking(
-        RolloutEnd.INTERVAL, () -> end.check(node.segments.inventory()::childrenInGroups));
+    RolloutEnd end = new RolloutEnd(loop::state, configuration.placement(), own, host, internal);
+    lifecycle.everyBlocking(
+        RolloutEnd.INTERVAL, () -> end.check(segments.inventory()::childrenInGroups));
     MemberComparison members = compareApplications();
     StrayChildMover strays =
-        new StrayChildMover(own, node.loop::state, ChildNames.withoutPerNodeChildren(declared));
-    node.lifecycle.everyWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
-      members.check(node.loop.state());
-      strays.check(move -> node.segments
+        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
+    lifecycle.everyWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
+      members.check(loop.state());
+      strays.check(move -> segments
           .inventory()
           .forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
     });
 
-    UnclaimedStates unclaimed = new UnclaimedStates(node.loop::state, node.lookup);
-    node.lifecycle.everyBlocking(UnclaimedStates.INTERVAL, unclaimed::check);
-    node.lifecycle.reports(unclaimed::problems);
+    UnclaimedStates unclaimed = new UnclaimedStates(loop::state, lookup);
+    lifecycle.everyBlocking(UnclaimedStates.INTERVAL, unclaimed::check);
+    lifecycle.reports(unclaimed::problems);
   }
 
   private MemberComparison compareApplications() {
     // A list of eligible nodes implies clients, which may be other applications.
-    boolean deliberate = !node.configuration.hasDefaultClusterName()
-        || !node.configuration.placement().eligible().isEmpty();
-    MemberComparison members =
-        new MemberComparison(node.configuration.cluster().name(), deliberate);
-    node.lifecycle.onJoin(() -> members.check(node.loop.state()));
-    node.lifecycle.reports(members::problems);
-    if (!deliberate && node.configuration.cluster().store().isPresent()) {
-      ApplicationMarker marker = new ApplicationMarker(node.registry);
-      Runnable check = () -> marker.check(node.loop.state());
-      node.lifecycle.onJoin(check);
-      node.lifecycle.everyBlocking(ApplicationMarker.INTERVAL, check);
-      node.lifecycle.reportsOne(marker::problem);
+    boolean deliberate = !configuration.hasDefaultClusterName()
+        || !configuration.placement().eligible().isEmpty();
+    MemberComparison members = new MemberComparison(configuration.cluster().name(), deliberate);
+    lifecycle.onJoin(() -> members.check(loop.state()));
+    lifecycle.reports(members::problems);
+    if (!deliberate && configuration.cluster().store().isPresent()) {
+      ApplicationMarker marker = new ApplicationMarker(lookup.registry());
+      Runnable check = () -> marker.check(loop.state());
+      lifecycle.onJoin(check);
+      lifecycle.everyBlocking(ApplicationMarker.INTERVAL, check);
+      lifecycle.reportsOne(marker::problem);
     }
     return members;
   }

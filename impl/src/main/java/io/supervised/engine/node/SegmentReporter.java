@@ -11,14 +11,17 @@ import io.supervised.engine.node.event.SupervisorEvent.ChildMoved.Reason;
 import io.supervised.engine.node.handoff.HandoffLog;
 import io.supervised.engine.node.handoff.HandoffReasons;
 import io.supervised.engine.node.handoff.OpeningSegments;
+import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -28,7 +31,9 @@ import java.util.function.Consumer;
  * @param startFailed notifies the calls that wait for a child
  */
 record SegmentReporter(
-    NodeWiring parts,
+    EventLoop loop,
+    ChildNames names,
+    List<WriteObserver> writeObservers,
     EventDispatcher events,
     OpeningSegments opening,
     HandoffLog handoffs,
@@ -62,13 +67,13 @@ record SegmentReporter(
   @Override
   public void opened(int segment, Token token) {
     opening.opened(segment, token);
-    parts.writeObservers.forEach(
-        observer -> observer.onOpened(child -> parts.names.segmentOf(child) == segment));
+    writeObservers.forEach(
+        observer -> observer.onOpened(child -> names.segmentOf(child) == segment));
   }
 
   @Override
   public void written(String child) {
-    parts.writeObservers.forEach(observer -> observer.onWritten(child));
+    writeObservers.forEach(observer -> observer.onWritten(child));
   }
 
   @Override
@@ -88,6 +93,6 @@ record SegmentReporter(
 
   @Override
   public void idle(AwaitIdle request) {
-    parts.loop.post(new SegmentIdle(request));
+    loop.post(new SegmentIdle(request));
   }
 }

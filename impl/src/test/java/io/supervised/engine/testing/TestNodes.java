@@ -94,7 +94,7 @@ public final class TestNodes implements AutoCloseable {
         new ClusterSupervisor(configuration, beans, listener, TestNodes.class.getClassLoader());
     if (!configuration.admin().isEnabled()
         && beans.stream().allMatch(bean -> bean.entity().isEmpty())) {
-      node.features().clear();
+      node.omitFeatures();
     }
     return node;
   }

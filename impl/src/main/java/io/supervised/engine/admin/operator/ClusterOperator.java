@@ -2,6 +2,7 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.QuorumLostException;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -26,7 +27,11 @@ import java.util.function.Function;
 
 /** Sends operators' requests to the nodes that can answer them. Methods block; thread-safe. */
 public record ClusterOperator(
-    LocalOperator local, NodeSurvey nodes, ChildNames names, RegistryLookup registry) {
+    LocalOperator local,
+    NodeSurvey nodes,
+    ChildNames names,
+    RegistryLookup registry,
+    FormatGate formats) {
 
   private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
   private static final Backoff RETRY = new Backoff(6, 100);
@@ -70,7 +75,7 @@ public record ClusterOperator(
 
   /** The first stuck workflow runs, by name. While a member cannot be asked for them, these are only this node's. */
   public List<String> stuckRuns(int limit) {
-    if (!local.parts().formats.allows(STUCK_RUNS_LEVEL)) {
+    if (!formats.allows(STUCK_RUNS_LEVEL)) {
       return local.stuckRuns(limit);
     }
     return survey(node -> node.stuckRuns(limit)).values().stream()

@@ -2,19 +2,21 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.UnitOfWork;
 import io.supervised.engine.base.version.BuildVersion;
+import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.StateFlush;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.metrics.NodeMetrics;
 import io.supervised.engine.child.unit.OpenUnit;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.feature.unit.UnitRoles;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.MethodCalls;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.operator.DeliveryList;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.NodeActivity;
@@ -27,6 +29,7 @@ import io.supervised.engine.operator.UnitDecision;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.RestorePause;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +40,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,32 +49,67 @@ import java.util.stream.Stream;
 /**
  * Executes operators' requests on this node. Thread-safe.
  */
-public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecorder recorder)
-    implements NodeOperator {
+public final class LocalOperator implements NodeOperator {
+  private final ChildHost host;
+  private final Executor callbacks;
+  private final SegmentHost segments;
+  private final CallExchange calls;
+  private final Codec stateCodec;
+  private final List<SupervisedBean> beans;
+  private final Supplier<List<Problem>> problems;
+  private final StuckRuns stuckRuns;
+  private final Supplier<UnitRoles> roles;
+  private final Optional<Store> store;
+  private final WriteRecorder recorder;
+
+  public LocalOperator(
+      ChildHost host,
+      Executor callbacks,
+      SegmentHost segments,
+      CallExchange calls,
+      Codec stateCodec,
+      List<SupervisedBean> beans,
+      Supplier<List<Problem>> problems,
+      StuckRuns stuckRuns,
+      Supplier<UnitRoles> roles,
+      Optional<Store> store,
+      WriteRecorder recorder) {
+    this.host = host;
+    this.callbacks = callbacks;
+    this.segments = segments;
+    this.calls = calls;
+    this.stateCodec = stateCodec;
+    this.beans = beans;
+    this.problems = problems;
+    this.stuckRuns = stuckRuns;
+    this.roles = roles;
+    this.store = store;
+    this.recorder = recorder;
+  }
 
   @Override
   public CompletionStage<CallReport> calls(List<String> named, int busiest) {
-    return CompletableFuture.completedFuture(parts.host.calls(named, busiest));
+    return CompletableFuture.completedFuture(host.calls(named, busiest));
   }
 
   @Override
   public CompletionStage<List<String>> commitBound() {
-    return CompletableFuture.completedFuture(parts.host.commitBound(System.nanoTime()));
+    return CompletableFuture.completedFuture(host.commitBound(System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Long> wallClock() {
-    return CompletableFuture.completedFuture(parts.host.deliveries().clock().millis());
+    return CompletableFuture.completedFuture(host.deliveries().clock().millis());
   }
 
   @Override
   public CompletionStage<List<Problem>> problems() {
-    return CompletableFuture.completedFuture(parts.lifecycle.problems());
+    return CompletableFuture.completedFuture(problems.get());
   }
 
   @Override
   public CompletionStage<List<String>> saveStates() {
-    return StateFlush.of(parts.host);
+    return StateFlush.of(host);
   }
 
   @Override
@@ -80,24 +120,23 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
 
   @Override
   public CompletionStage<Boolean> isObserving(String child) {
-    return CompletableFuture.completedFuture(
-        parts.host.deliveries().observerTurns().isObserving(child));
+    return CompletableFuture.completedFuture(host.deliveries().observerTurns().isObserving(child));
   }
 
   @Override
   public CompletionStage<Optional<String>> followRestore() {
-    RestorePause pause = parts.segments.pause();
+    RestorePause pause = segments.pause();
     return pause
         .refresh()
         .thenApplyAsync(
             running -> running.or(() -> Stream.of(
-                    parts.host.abandonedCalls().children(),
-                    parts.host.deliveries().observerTurns().observed(),
-                    parts.calls.receivers())
+                    host.abandonedCalls().children(),
+                    host.deliveries().observerTurns().observed(),
+                    calls.receivers())
                 .flatMap(names -> names)
                 .filter(pause::covers)
                 .findAny()),
-            parts.threads.callbacks());
+            callbacks);
   }
 
   @Override
@@ -107,75 +146,74 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
         BuildVersion.RUNNING.version(),
         BuildVersion.RUNNING.commit(),
         System.getProperty("java.version"),
-        Duration.between(parts.host.startedAt(), Instant.now()).toSeconds(),
+        Duration.between(host.startedAt(), Instant.now()).toSeconds(),
         jvm.totalMemory() - jvm.freeMemory(),
         jvm.maxMemory(),
         jvm.availableProcessors(),
-        parts.host.countRunning());
+        host.countRunning());
   }
 
   @Override
   public NodeActivity activity() {
-    CallerCounts.Totals calls = parts.calls.router().counts().lastMinute();
+    CallerCounts.Totals totals = calls.router().counts().lastMinute();
     return new NodeActivity(
-        calls.calls(), calls.failed(), store.flatMap(Store::metrics).orElse(null));
+        totals.calls(), totals.failed(), store.flatMap(Store::metrics).orElse(null));
   }
 
   @Override
   public Optional<List<MethodCalls>> methods() {
-    return metrics().map(calls -> calls.methods(System.nanoTime()));
+    return metrics().map(counted -> counted.methods(System.nanoTime()));
   }
 
   @Override
   public Optional<List<CallSample>> history() {
-    return metrics().map(calls -> calls.history(System.nanoTime()));
+    return metrics().map(counted -> counted.history(System.nanoTime()));
   }
 
   private Optional<NodeMetrics> metrics() {
-    return parts.host.countsCalls() ? Optional.of(parts.host.metrics()) : Optional.empty();
+    return host.countsCalls() ? Optional.of(host.metrics()) : Optional.empty();
   }
 
   @Override
   public List<JobStatus> jobs(String namePart, int limit) {
-    return new JobOperations(parts.names.beans(), parts.host, parts.segments).list(namePart, limit);
+    return new JobOperations(beans, host, segments).list(namePart, limit);
   }
 
   @Override
   public List<JobStatus> jobsOf(String child) {
-    return new JobOperations(parts.names.beans(), parts.host, parts.segments).of(child);
+    return new JobOperations(beans, host, segments).of(child);
   }
 
   @Override
   public Optional<JobProgress> runJob(int segment, String child, String method) {
     return find(segment, child)
-        .flatMap(target ->
-            new JobOperations(parts.names.beans(), parts.host, parts.segments).run(target, method));
+        .flatMap(target -> new JobOperations(beans, host, segments).run(target, method));
   }
 
   @Override
   public Optional<JsonState> readState(int segment, String child) {
     return find(segment, child)
-        .flatMap(target -> new StateEditor(target, parts.host, store, parts.stateCodec).read());
+        .flatMap(target -> new StateEditor(target, host, store, stateCodec).read());
   }
 
   @Override
   public Optional<StateChanges> editState(
       int segment, String child, JsonState document, boolean dryRun) {
     return find(segment, child)
-        .map(target -> new StateEditor(target, parts.host, store, parts.stateCodec))
+        .map(target -> new StateEditor(target, host, store, stateCodec))
         .flatMap(editor -> dryRun ? editor.preview(document) : editor.replace(document));
   }
 
   @Override
   public Map<String, Integer> parked(int limit) {
-    return parts.host.deliveries().parkedByChild().entrySet().stream()
+    return host.deliveries().parkedByChild().entrySet().stream()
         .limit(limit)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   @Override
   public List<String> stuckRuns(int limit) {
-    return parts.service(StuckRuns.class).names().stream().limit(limit).toList();
+    return stuckRuns.names().stream().limit(limit).toList();
   }
 
   @Override
@@ -198,16 +236,16 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
    */
   @Override
   public ParkedChildren parkedChildren(String bean, String after, int hashedSegments) {
-    List<SupervisedBean> named = parts.names.beans().stream()
+    List<SupervisedBean> named = beans.stream()
         .filter(
             each -> bean.isEmpty() || BeanNames.all(each).stream().anyMatch(bean::equalsIgnoreCase))
         .toList();
     List<Integer> open = open(IntStream.range(0, hashedSegments).boxed().toList());
-    Set<String> parked = parts.host.deliveries().parkedByChild().keySet();
+    Set<String> parked = host.deliveries().parkedByChild().keySet();
     TreeSet<String> names = new TreeSet<>();
-    parts.segments.inventory().forEachOf(named, (child, entry) -> {
+    segments.inventory().forEachOf(named, (child, entry) -> {
       boolean candidate = parked.contains(child)
-          || (entry.isPassivated() ? entry.parked() > 0 : parts.host.find(child).isEmpty());
+          || (entry.isPassivated() ? entry.parked() > 0 : host.find(child).isEmpty());
       if (candidate
           && child.compareTo(after) > 0
           && names.add(child)
@@ -220,7 +258,7 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
 
   private List<Integer> open(List<Integer> numbers) {
     return numbers.stream()
-        .filter(segment -> parts.segments.registrar(segment) != null)
+        .filter(segment -> segments.registrar(segment) != null)
         .toList();
   }
 
@@ -232,7 +270,7 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
   /** Limited to what one unit can have, which is the entities that it has called and its coordinator. */
   @Override
   public List<OpenUnit> units(String label) {
-    return parts.service(UnitRoles.class).inDoubt().list(parts.segments::exists).stream()
+    return roles.get().inDoubt().list(segments::exists).stream()
         .filter(unit -> label.isEmpty() || unit.id().label().equals(label))
         .limit(UnitOfWork.MAX_ENTITIES + 1L)
         .toList();
@@ -249,14 +287,14 @@ public record LocalOperator(NodeWiring parts, Optional<Store> store, WriteRecord
   }
 
   private Optional<TargetChild> find(int segment, String child) {
-    return parts.segments.heldChild(segment, child).map(TargetChild::of);
+    return segments.heldChild(segment, child).map(TargetChild::of);
   }
 
   private Optional<DeliveryEditor> deliveriesOf(int segment, String child) {
-    return find(segment, child).map(target -> new DeliveryEditor(target, parts.host, store));
+    return find(segment, child).map(target -> new DeliveryEditor(target, host, store));
   }
 
   private UnitEditor unitEditor(TargetChild target, UnitId unit) {
-    return new UnitEditor(target, parts.host, parts.service(UnitRoles.class), store, unit);
+    return new UnitEditor(target, host, roles.get(), store, unit);
   }
 }

@@ -2,12 +2,15 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.snapshot.Snapshot;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.segment.directory.Directory;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.List;
@@ -23,13 +26,32 @@ import java.util.UUID;
  * <p>It reads the replicated state of the lock children, so it neither creates nor wakes a lock. The names of their kept fields and of
  * their method {@code release} are wire format, which makes this work for locks on nodes of the previous version too. Thread-safe.
  */
-public record LockTable(NodeWiring parts) {
+public final class LockTable {
 
   /** The name of the lock bean. */
   public static final String BEAN = "fencedLock";
 
   /** Precedes the name of a lock in the name of its child. */
   public static final String PREFIX = BEAN + "-";
+
+  private final List<SupervisedBean> beans;
+  private final RegistryLookup lookup;
+  private final Directory directory;
+  private final Codec codec;
+  private final CallRouter router;
+
+  public LockTable(
+      List<SupervisedBean> beans,
+      RegistryLookup lookup,
+      Directory directory,
+      Codec codec,
+      CallRouter router) {
+    this.beans = beans;
+    this.lookup = lookup;
+    this.directory = directory;
+    this.codec = codec;
+    this.router = router;
+  }
 
   /**
    * A lock that is held.
@@ -51,13 +73,13 @@ public record LockTable(NodeWiring parts) {
 
   /** Empty if this node has no {@code supervised-lock}. */
   public Optional<SupervisedBean> bean() {
-    return parts.names.beans().stream().filter(bean -> bean.name().equals(BEAN)).findFirst();
+    return beans.stream().filter(bean -> bean.name().equals(BEAN)).findFirst();
   }
 
   /** Returns the held locks, sorted by name. Reads the state of every lock, because a held one may be passivated. */
   public List<HeldLock> held() {
     Map<String, HeldLock> held = new TreeMap<>();
-    parts.lookup.registry().listings().forEach(List.of(BEAN), (key, entry) -> {
+    lookup.registry().listings().forEach(List.of(BEAN), (key, entry) -> {
       if (key.startsWith(PREFIX)) {
         find(key.substring(PREFIX.length())).ifPresent(lock -> held.put(lock.name(), lock));
       }
@@ -67,8 +89,7 @@ public record LockTable(NodeWiring parts) {
 
   /** Returns the lock if a member of the cluster holds it. */
   public Optional<HeldLock> find(String name) {
-    Map<?, ?> fields = parts
-        .lookup
+    Map<?, ?> fields = lookup
         .state(PREFIX + name)
         .map(DesiredState.SavedState::state)
         .filter(state -> !state.isNone())
@@ -77,7 +98,7 @@ public record LockTable(NodeWiring parts) {
     if (fields.get("holder") instanceof UUID hold
         && fields.get("fence") instanceof Long fence
         && fields.get("node") instanceof ClusterNode node
-        && parts.directory.nodes().contains(node)) {
+        && directory.nodes().contains(node)) {
       Optional<String> owner = Optional.ofNullable((String) fields.get("owner"));
       Optional<Instant> since =
           Optional.ofNullable((Long) fields.get("sinceMillis")).map(Instant::ofEpochMilli);
@@ -90,7 +111,7 @@ public record LockTable(NodeWiring parts) {
     StateRules rules =
         bean().flatMap(SupervisedBean::state).orElseThrow(AdminLog.LOCK_LOG::noLockBean);
     try {
-      return (Map<?, ?>) rules.value(state, parts.specifications.codec());
+      return (Map<?, ?>) rules.value(state, codec);
     } catch (Exception unreadable) {
       throw AdminLog.LOCK_LOG.unusable(name, unreadable);
     }
@@ -117,10 +138,7 @@ public record LockTable(NodeWiring parts) {
     Class<?> type = bean().orElseThrow().type();
     try {
       Method release = type.getDeclaredMethod("release", UUID.class);
-      return parts
-                  .calls
-                  .router()
-                  .call(PREFIX + lock.name(), type, release, new Object[] {lock.hold()}, null)
+      return router.call(PREFIX + lock.name(), type, release, new Object[] {lock.hold()}, null)
               instanceof Boolean released
           && released;
     } catch (RuntimeException | Error failed) {

@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param leased whether this node may write; otherwise it refuses those requests, so that a backup cannot take its states for saved
  */
 public record OperatorEndpoint(
-    Callee registrar, LocalOperator operator, Executor nonBlocking, BooleanSupplier leased)
+    Callee registrar,
+    LocalOperator operator,
+    Executor blocking,
+    Executor nonBlocking,
+    BooleanSupplier leased)
     implements Callee, Instance {
 
   private interface CallableTypes extends Registrar, NodeOperator {}
@@ -42,7 +46,7 @@ public record OperatorEndpoint(
     if (method == null || method.getDeclaringClass() != NodeOperator.class) {
       registrar.enqueue(call);
     } else if (method.getReturnType() != CompletionStage.class) {
-      operator.parts().threads.callbacks().execute(() -> call.perform(this));
+      blocking.execute(() -> call.perform(this));
     } else if (leased.getAsBoolean()) {
       nonBlocking.execute(() -> call.perform(this));
     } else {

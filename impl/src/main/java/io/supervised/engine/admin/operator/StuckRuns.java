@@ -1,8 +1,13 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.log.AdminLog;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.delivery.DeliveryOperations;
+import io.supervised.engine.node.schedule.NodeLifecycle;
+import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.RegistryLookup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,23 +30,21 @@ public final class StuckRuns {
   /** What the record of a passivated run has shown while it had this number of parked deliveries. */
   private record Reading(int parked, boolean stuck) {}
 
-  private final LocalOperator node;
+  private final ChildHost host;
   private final WorkflowGuard workflows;
   private final Map<String, Reading> readings = new ConcurrentHashMap<>();
   private @Nullable Instant since;
 
-  private StuckRuns(LocalOperator node) {
-    this.node = node;
-    this.workflows = new WorkflowGuard(node.parts().names.beans());
+  public StuckRuns(ChildHost host, List<SupervisedBean> beans) {
+    this.host = host;
+    this.workflows = new WorkflowGuard(beans);
   }
 
-  /** To be called before the join. */
-  public static void install(LocalOperator node) {
-    StuckRuns runs = new StuckRuns(node);
-    node.parts().provide(StuckRuns.class, runs);
-    if (runs.workflows.hasWorkflows()) {
-      node.parts().lifecycle.reportsOne(runs::problem);
-      node.parts().lifecycle.everyBlocking(READ_INTERVAL, runs::readPassivated);
+  /** Registers the problem, and the task that reads passivated runs through the operator. To be called before the join. */
+  public void install(NodeLifecycle lifecycle, NodeOperator operator, RegistryLookup lookup) {
+    if (workflows.hasWorkflows()) {
+      lifecycle.reportsOne(this::problem);
+      lifecycle.everyBlocking(READ_INTERVAL, () -> readPassivated(operator, lookup));
     }
   }
 
@@ -62,35 +65,34 @@ public final class StuckRuns {
   }
 
   private Map<String, Integer> parkedByRun() {
-    Map<String, Integer> parked = node.parts().host.deliveries().parkedByChild();
+    Map<String, Integer> parked = host.deliveries().parkedByChild();
     parked.keySet().removeIf(child -> !workflows.isRun(child));
     return parked;
   }
 
   private boolean isStuck(String run) {
-    return node.parts()
-        .host
-        .find(run)
+    return host.find(run)
         .map(live -> WorkflowGuard.isStuck(new DeliveryOperations(live).list()))
         .or(() -> Optional.ofNullable(readings.get(run)).map(Reading::stuck))
         .orElse(true);
   }
 
-  private void readPassivated() {
+  private void readPassivated(NodeOperator operator, RegistryLookup lookup) {
     Map<String, Integer> passivated = parkedByRun();
-    passivated.keySet().removeIf(run -> node.parts().host.find(run).isPresent());
+    passivated.keySet().removeIf(run -> host.find(run).isPresent());
     readings
         .entrySet()
         .removeIf(each -> each.getValue().parked() != passivated.getOrDefault(each.getKey(), 0));
     passivated.entrySet().stream()
         .filter(run -> !readings.containsKey(run.getKey()))
         .limit(READS_PER_ROUND)
-        .forEach(run -> read(run.getKey(), run.getValue()));
+        .forEach(run -> read(operator, lookup, run.getKey(), run.getValue()));
   }
 
-  private void read(String run, int parked) {
+  private void read(NodeOperator operator, RegistryLookup lookup, String run, int parked) {
     try {
-      node.deliveries(node.parts().lookup.segmentOf(run), run, parked)
+      operator
+          .deliveries(lookup.segmentOf(run), run, parked)
           .filter(list -> list.parked() == parked)
           .ifPresent(
               list -> readings.put(run, new Reading(parked, WorkflowGuard.isStuck(list.first()))));

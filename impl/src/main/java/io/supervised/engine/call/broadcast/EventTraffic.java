@@ -1,7 +1,9 @@
 package io.supervised.engine.call.broadcast;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The events that are in flight on one node, for a test that waits until all are handled. Reading it is not atomic, so a cluster is idle
@@ -13,4 +15,19 @@ import java.util.Set;
  * @param counts change with each event
  */
 public record EventTraffic(
-    Set<String> busy, Map<Long, Long> sent, Map<Long, Long> received, Broadcaster.Counts counts) {}
+    Set<String> busy, Map<Long, Long> sent, Map<Long, Long> received, Broadcaster.Counts counts) {
+
+  /** Whether no event is queued, in transit between these nodes, or being observed. */
+  public static boolean isIdle(List<EventTraffic> nodes) {
+    return busy(nodes).findAny().isEmpty()
+        && nodes.stream()
+            .flatMap(sender -> sender.sent.entrySet().stream())
+            .allMatch(stream -> nodes.stream()
+                .anyMatch(
+                    node -> node.received.getOrDefault(stream.getKey(), 0L) >= stream.getValue()));
+  }
+
+  public static Stream<String> busy(List<EventTraffic> nodes) {
+    return nodes.stream().flatMap(node -> node.busy.stream()).distinct();
+  }
+}

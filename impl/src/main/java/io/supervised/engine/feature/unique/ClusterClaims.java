@@ -3,14 +3,17 @@ package io.supervised.engine.feature.unique;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.core.State;
 import io.supervised.engine.feature.query.IndexedTypes;
 import io.supervised.engine.feature.query.QueryRunner;
 import io.supervised.engine.feature.query.QuerySource;
-import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.node.schedule.NodeLifecycle;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.registrar.SegmentPart;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -25,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Takes claims at the registrars of their segments, and finds the holders of values by queries. Thread-safe. */
@@ -64,17 +68,23 @@ public final class ClusterClaims implements ClaimCluster {
    * @param hasEnded asks the owner of a claim whether it has replicated the outcome of its attempt
    */
   public static ClaimCluster install(
-      NodeWiring node, Function<Claim, CompletionStage<Boolean>> hasEnded) {
-    Executor blocking = node.threads.internalCallbacks();
-    ClusterClaims claims =
-        new ClusterClaims(node.service(QueryRunner.class), node.plan.beans(), hasEnded, blocking);
-    IntConsumer listLater = segment -> claims.listLater(segment, node.threads);
-    node.segments.addPart(
-        SegmentPart.Claims.class, segment -> new SegmentClaims(segment, node.registry, listLater));
-    DuplicateSearch duplicates = new DuplicateSearch(node.loop::state, claims, blocking);
+      QueryRunner queries,
+      List<SupervisedBean> beans,
+      Supplier<State> state,
+      ChildThreads threads,
+      SegmentHost segments,
+      ChildRegistry registry,
+      NodeLifecycle lifecycle,
+      Function<Claim, CompletionStage<Boolean>> hasEnded) {
+    Executor blocking = threads.internalCallbacks();
+    ClusterClaims claims = new ClusterClaims(queries, beans, hasEnded, blocking);
+    IntConsumer listLater = segment -> claims.listLater(segment, threads);
+    segments.addPart(
+        SegmentPart.Claims.class, segment -> new SegmentClaims(segment, registry, listLater));
+    DuplicateSearch duplicates = new DuplicateSearch(state, claims, blocking);
     if (duplicates.isNeeded()) {
-      node.lifecycle.every(DuplicateSearch.INTERVAL, duplicates::check);
-      node.lifecycle.reports(duplicates::problems);
+      lifecycle.every(DuplicateSearch.INTERVAL, duplicates::check);
+      lifecycle.reports(duplicates::problems);
     }
     return claims;
   }

@@ -1,28 +1,44 @@
 package io.supervised.engine.feature.unit;
 
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.problem.Hazards;
+import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallSender;
-import io.supervised.engine.feature.unique.ClusterClaims;
-import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.feature.unique.ClaimCluster;
+import io.supervised.engine.segment.command.OperationContext;
+import io.supervised.engine.segment.command.RegistrarClient;
 
-/** Connects units of work and unique values to a node. */
-public final class UnitFeature {
+/** The units of work that a node coordinates, and the roles of its children in them. */
+public record UnitFeature(NodeUnits units, UnitRoles roles) {
 
-  private UnitFeature() {}
-
-  public static void install(NodeWiring node) {
-    CallSender sender = node.calls.router().sender();
+  /**
+   * Connects units of work to a node.
+   *
+   * @param available whether children run on both sides of a network partition
+   */
+  public static UnitFeature install(
+      ChildHost host,
+      ChildThreads threads,
+      CallRouter router,
+      FormatGate formats,
+      OperationContext operations,
+      RegistrarClient registrars,
+      ClaimCluster claims,
+      Hazards hazards,
+      boolean available) {
+    CallSender sender = router.sender();
     NodeUnits units = new NodeUnits(
-        node.threads,
+        threads,
         new UnitTransport(sender),
-        new ClusterRecords(node.formats, node.operations, node.registrars, node.calls.router()),
-        ClusterClaims.install(node, claim -> node.service(NodeUnits.class).hasEnded(claim)),
-        node.hazards,
-        node.configuration.ownership().available());
+        new ClusterRecords(formats, operations, registrars, router),
+        claims,
+        hazards,
+        available);
     UnitRoles roles = new UnitRoles(units);
-    roles.attachTo(node.host);
-    sender.filters().add(new JoiningFilter(sender, node.host.chains()));
-    node.lifecycle.reportsOne(() -> roles.inDoubt().problem(node.segments::exists));
-    node.provide(NodeUnits.class, units);
-    node.provide(UnitRoles.class, roles);
+    roles.attachTo(host);
+    sender.addFilter(new JoiningFilter(sender, host.chains()));
+    return new UnitFeature(units, roles);
   }
 }

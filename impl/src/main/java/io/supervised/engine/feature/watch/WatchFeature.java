@@ -1,18 +1,22 @@
 package io.supervised.engine.feature.watch;
 
 import io.supervised.engine.base.stub.RecordedQuery;
+import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChangingResult;
 import io.supervised.engine.call.OutgoingCall;
 import io.supervised.engine.call.frame.CallFrame;
 import io.supervised.engine.call.frame.CallHeaders;
+import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.child.activation.CallFilters;
+import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.node.schedule.TaskTimer;
+import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -28,28 +32,33 @@ public record WatchFeature(Watches watches, Codec codec, Executor callbacks)
   /** The names of W3C Trace Context. */
   private static final Set<String> TRACE_HEADERS = Set.of("traceparent", "tracestate");
 
-  public static void install(NodeWiring node) {
-    TaskTimer reader = new TaskTimer("supervised-" + node.name + "-watch");
-    Executor callbacks = node.threads.callbacks();
+  public static WatchFeature install(
+      String nodeName,
+      ChildHost host,
+      SegmentHost segments,
+      ChildNames names,
+      ChildLocations routes,
+      CallExchange calls,
+      TaskTimer callTimer,
+      NodeLifecycle lifecycle,
+      Codec codec,
+      Executor callbacks) {
+    TaskTimer reader = new TaskTimer("supervised-" + nodeName + "-watch");
     Watches watches = new Watches(
-        node.routes,
-        new VersionReader(node.host, node.segments, node.names, reader)::versionOf,
+        routes,
+        new VersionReader(host, segments, names, reader)::versionOf,
         System::nanoTime,
-        node.host.timerClock()::nanoTime,
-        node.calls::send,
-        node.callTimer,
+        host.timerClock()::nanoTime,
+        calls::send,
+        callTimer,
         callbacks);
-    node.calls.handle(CallFrame.Interest.class, watches::receive);
-    node.calls.handle(CallFrame.Notice.class, watches::receive);
-    node.host.filters().add(CallFilters.Stage.REPLY, new VersionFilter());
-    node.writeObservers.add(watches);
-    node.callTimer.every(Watches.INTERVAL, watches::check);
-    node.lifecycle.onStop(NodeLifecycle.Stage.FEATURES, watches::close);
-    node.lifecycle.onStop(NodeLifecycle.Stage.CALLS, reader::close);
-    node.provide(Watches.class, watches);
-    node.provide(
-        ChangingResult.Source.class,
-        new WatchFeature(watches, node.specifications.codec(), callbacks));
+    calls.handle(CallFrame.Interest.class, watches::receive);
+    calls.handle(CallFrame.Notice.class, watches::receive);
+    host.filters().add(CallFilters.Stage.REPLY, new VersionFilter());
+    callTimer.every(Watches.INTERVAL, watches::check);
+    lifecycle.onStop(NodeLifecycle.Stage.FEATURES, watches::close);
+    lifecycle.onStop(NodeLifecycle.Stage.CALLS, reader::close);
+    return new WatchFeature(watches, codec, callbacks);
   }
 
   @Override

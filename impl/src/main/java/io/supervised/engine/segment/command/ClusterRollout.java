@@ -111,6 +111,11 @@ public final class ClusterRollout implements Rollout {
     return known;
   }
 
+  /** Whether the members run different releases of the application. */
+  public boolean hasSeveralReleases() {
+    return membership(state.get()).newestFirst.size() > 1;
+  }
+
   @Override
   public boolean isForeign(@Nullable UUID caller) {
     State now = state.get();

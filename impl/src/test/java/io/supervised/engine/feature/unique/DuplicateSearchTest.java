@@ -13,7 +13,6 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.feature.query.QueryCluster;
 import io.supervised.engine.feature.unit.LostRequests;
-import io.supervised.engine.feature.unit.NodeUnits;
 import io.supervised.engine.node.NodeWiring;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +55,7 @@ class DuplicateSearchTest {
       items = node.entities(Item.class);
       items.get("giver").relabel("x");
       NodeWiring parts = DeliveryControl.node(node).orElseThrow().parts();
-      LostRequests lost = LostRequests.of(parts.service(NodeUnits.class));
+      LostRequests lost = LostRequests.of(DeliveryControl.units(node).orElseThrow());
       await().atMost(SOON).until(() -> lost.heldClaims().isEmpty());
       CompletionStage<String> unit =
           items.child("taker").callAsync(item -> item.takeLabelOf("giver"));

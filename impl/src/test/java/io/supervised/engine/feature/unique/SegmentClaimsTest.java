@@ -11,7 +11,6 @@ import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.feature.query.QueryCluster;
 import io.supervised.engine.feature.unit.LostRequests;
-import io.supervised.engine.feature.unit.NodeUnits;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
@@ -39,7 +38,7 @@ class SegmentClaimsTest {
     try (QueryCluster cluster = new QueryCluster("segment-claims", options -> options)) {
       ClusterSupervisor node = cluster.start("a", Item.class, self -> new Item());
       NodeWiring parts = DeliveryControl.node(node).orElseThrow().parts();
-      LostRequests requests = LostRequests.of(parts.service(NodeUnits.class));
+      LostRequests requests = LostRequests.of(DeliveryControl.units(node).orElseThrow());
       requests.end();
       ClaimCluster claims = requests.claims();
 

@@ -55,7 +55,7 @@ class ParticipantTest {
       items.get("running").add();
       items.get("restarted").add();
       NodeWiring parts = DeliveryControl.node(node).orElseThrow().parts();
-      NodeUnits units = parts.service(NodeUnits.class);
+      NodeUnits units = DeliveryControl.units(node).orElseThrow();
       LostRequests lost = LostRequests.of(units);
       CompletionStage<Integer> unit = items.child("payer").within(SOON).callAsync(Item::addToBoth);
       await().atMost(SOON).until(() -> units.open().stream().anyMatch(OpenUnit::committed));

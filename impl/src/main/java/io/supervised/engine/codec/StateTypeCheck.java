@@ -1,4 +1,4 @@
-package io.supervised.cdi.definition;
+package io.supervised.engine.codec;
 
 import io.supervised.Child;
 import io.supervised.Keep;
@@ -11,6 +11,7 @@ import io.supervised.engine.codec.adapter.Adapters;
 import io.supervised.engine.codec.allow.AllowList;
 import io.supervised.engine.codec.reflect.ClassLayout;
 import io.supervised.engine.codec.reflect.JdkTypes;
+import io.supervised.engine.codec.reflect.JpaAssociations;
 import io.supervised.engine.codec.reflect.SignatureClosure;
 import io.supervised.engine.codec.tree.StateDocument;
 import java.io.Serializable;

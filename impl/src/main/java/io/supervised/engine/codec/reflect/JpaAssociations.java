@@ -1,4 +1,4 @@
-package io.supervised.cdi.definition;
+package io.supervised.engine.codec.reflect;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Recognizes JPA associations by the names of their annotations, because the API is optional. */
-final class JpaAssociations {
+public final class JpaAssociations {
 
   private static final Set<String> COLLECTIONS = Set.of(
       "jakarta.persistence.OneToMany",
@@ -18,7 +18,7 @@ final class JpaAssociations {
   private JpaAssociations() {}
 
   /** Whether a provider may put its own object into a field: any mapped collection, or a lazy reference. */
-  static boolean holdsProviderObject(Field field) {
+  public static boolean holdsProviderObject(Field field) {
     Stream<Annotation> onGetter = Stream.of(field.getDeclaringClass().getDeclaredMethods())
         .filter(method -> method.getName().equalsIgnoreCase("get" + field.getName()))
         .flatMap(method -> Stream.of(method.getAnnotations()));

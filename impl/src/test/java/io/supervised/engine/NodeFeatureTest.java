@@ -1,4 +1,4 @@
-package io.supervised.engine.node;
+package io.supervised.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,8 +9,6 @@ import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.OverloadedException;
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.child.activation.ActivationPart;
 import io.supervised.engine.child.activation.CallFilters;
 import io.supervised.engine.child.activation.ChildHost;
@@ -37,6 +35,7 @@ import org.junit.jupiter.api.Test;
 class NodeFeatureTest {
 
   private static final int PERMITS = 3;
+  private static final RateLimit RATE_LIMIT = new RateLimit();
   private static final TestNodes NODES = new TestNodes("node-features");
   private static final Map<String, List<Boolean>> COMMITS = new ConcurrentHashMap<>();
   private static ClusterSupervisor node;
@@ -56,13 +55,11 @@ class NodeFeatureTest {
   }
 
   /** Limits the calls of each activation until the next refill. */
-  private static final class RateLimit implements NodeFeature, ActivationPart.Factory<Permits> {
+  private static final class RateLimit implements ActivationPart.Factory<Permits> {
     private ChildHost host;
 
-    @Override
-    public void install(NodeWiring wiring) {
-      host = wiring.host;
-      wiring.provide(RateLimit.class, this);
+    void install(ChildHost children) {
+      host = children;
       host.filters().add(CallFilters.Stage.ADMISSION, (call, next) -> {
         if (!call.child().part(this).left().tryAcquire()) {
           throw new OverloadedException("no permit");
@@ -84,8 +81,8 @@ class NodeFeatureTest {
   private record Permits(Semaphore left) implements ActivationPart {}
 
   private record CommitObserver(String child) implements CommitParticipant {
-    static void install(NodeWiring wiring) {
-      wiring.host.participants().add((child, method, mode) -> new CommitObserver(child.name()));
+    static void install(ChildHost host) {
+      host.participants().add((child, method, mode) -> new CommitObserver(child.name()));
     }
 
     @Override
@@ -100,9 +97,11 @@ class NodeFeatureTest {
         .withState(StateRules.of(Stock.class, Durability.EACH_CALL, Duration.ofHours(1), 0)
             .orElseThrow());
     node = NODES.create("a", NODES.configuration().calls(), bean);
-    assertThat(node.features()).isEmpty();
-    node.features().add(new RateLimit());
-    node.features().add(CommitObserver::install);
+    node.omitFeatures();
+    node.slot.beforeJoin(joining -> {
+      RATE_LIMIT.install(joining.host());
+      CommitObserver.install(joining.host());
+    });
     node.start();
   }
 
@@ -127,7 +126,7 @@ class NodeFeatureTest {
     assertThatThrownBy(() -> keyed.add(10)).isInstanceOf(OverloadedException.class);
     assertThat(start("other").proxy().add(1)).isOne();
 
-    DeliveryControl.node(node).orElseThrow().parts().service(RateLimit.class).refill("limited");
+    RATE_LIMIT.refill("limited");
     assertThat(keyed.add(10)).isEqualTo(PERMITS + 10);
   }
 
