@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 /** Tells the classes of an application from those of its libraries, which may share its class loader and its jar. */
 public record ApplicationPackages(Set<String> domains) {
 
+  private static final String OWN_DOMAIN = domainOf(Supervisor.class);
   private static final List<Class<?>> OWN_MODULES =
       List.of(Supervisor.class, ClusterSupervisor.class, ApplicationPackages.class);
 
@@ -31,9 +32,9 @@ public record ApplicationPackages(Set<String> domains) {
   }
 
   private static boolean isOwn(Class<?> type) {
-    return OWN_MODULES.stream()
-        .anyMatch(own -> domainOf(own).equals(domainOf(type))
-            && Objects.equals(
+    return domainOf(type).equals(OWN_DOMAIN)
+        && OWN_MODULES.stream()
+            .anyMatch(own -> Objects.equals(
                 own.getProtectionDomain().getCodeSource(),
                 type.getProtectionDomain().getCodeSource()));
   }

@@ -16,6 +16,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -38,8 +39,20 @@ final class CallGraph {
   private final Map<Class<?>, List<Site>> setUp = new HashMap<>();
   private final Map<Executable, List<Executable>> callees = new HashMap<>();
 
-  /** A use, and the method that contains it. */
-  record Site(Executable in, MemberUse use) {
+  // Each unit of work visits all that it can call, so these are asked for many times.
+  private final Map<Executable, List<Site>> sites = new HashMap<>();
+  private final Map<Class<?>, Map<String, Optional<Executable>>> targets = new HashMap<>();
+  private final Map<Class<?>, List<Class<?>>> beansByType = new HashMap<>();
+
+  /**
+   * A use, and the method that contains it.
+   *
+   * @param owner as {@link CallGraph#ownerOf} finds it
+   */
+  record Site(Executable in, MemberUse use, Class<?> owner) {
+    Site(Executable in, MemberUse use) {
+      this(in, use, ownerOf(in, use.step()));
+    }
 
     Step step() {
       return use.step();
@@ -68,6 +81,11 @@ final class CallGraph {
   CallGraph(Set<Class<?>> beans, ApplicationPackages application) {
     this.beans = beans;
     this.application = application;
+    for (Class<?> bean : beans) {
+      Declarations.typesOf(bean)
+          .forEach(type ->
+              beansByType.computeIfAbsent(type, first -> new ArrayList<>()).add(bean));
+    }
   }
 
   /** The methods and constructors of a class and its supertypes. */
@@ -105,11 +123,18 @@ final class CallGraph {
 
   /** Empty for the method of a library. */
   Stream<Site> sitesIn(Executable method) {
-    return code
-        .computeIfAbsent(method.getDeclaringClass(), this::read)
-        .getOrDefault(signature(method), List.of())
-        .stream()
-        .map(use -> new Site(method, use));
+    return siteListOf(method).stream();
+  }
+
+  private List<Site> siteListOf(Executable method) {
+    return sites.computeIfAbsent(
+        method,
+        first -> code
+            .computeIfAbsent(method.getDeclaringClass(), this::read)
+            .getOrDefault(signature(method), List.of())
+            .stream()
+            .map(use -> new Site(method, use))
+            .toList());
   }
 
   private Map<String, List<MemberUse>> read(Class<?> type) {
@@ -133,10 +158,6 @@ final class CallGraph {
     }
   }
 
-  static Class<?> ownerOf(Site site) {
-    return ownerOf(site.in(), site.step());
-  }
-
   /** The method that a class declares or inherits. */
   Optional<Executable> find(Class<?> type, String signature) {
     return Declarations.typesOf(type).stream()
@@ -146,9 +167,12 @@ final class CallGraph {
 
   /** The method that a site names, unless it is a library's. */
   Optional<Executable> target(Site site) {
-    return Optional.of(ownerOf(site))
-        .filter(application::contains)
-        .flatMap(owner -> find(owner, site.step().member()));
+    return targets
+        .computeIfAbsent(site.owner(), first -> new HashMap<>())
+        .computeIfAbsent(
+            site.step().member(),
+            member ->
+                application.contains(site.owner()) ? find(site.owner(), member) : Optional.empty());
   }
 
   /** The method that a site runs on an instance of a class. */
@@ -169,7 +193,7 @@ final class CallGraph {
 
   /** Whether a site calls a method that a lambda can implement. */
   static boolean invokesFunction(Site site) {
-    Class<?> owner = ownerOf(site);
+    Class<?> owner = site.owner();
     return owner.isInterface()
         && (owner.getClassLoader() != null || owner.isAnnotationPresent(FunctionalInterface.class));
   }
@@ -230,7 +254,7 @@ final class CallGraph {
   Stream<Executable> innerMethods(Site site) {
     return Stream.of(site)
         .filter(each -> each.name().equals("<init>"))
-        .map(CallGraph::ownerOf)
+        .map(Site::owner)
         .filter(type -> type.isAnonymousClass() || type.isLocalClass())
         .flatMap(type -> declaredBy(type).values().stream());
   }
@@ -264,7 +288,7 @@ final class CallGraph {
   /** The class of the application that a site instantiates. */
   Stream<Class<?>> createdBy(Site site) {
     return site.name().equals("<init>")
-        ? Stream.<Class<?>>of(ownerOf(site)).filter(application::contains)
+        ? Stream.<Class<?>>of(site.owner()).filter(application::contains)
         : Stream.empty();
   }
 
@@ -274,27 +298,43 @@ final class CallGraph {
 
   /** The sites of these methods, and of all that they can call. */
   List<Site> reachableFrom(Collection<? extends Executable> methods) {
-    return CallGraph.<Executable>closure(
-            methods.stream(),
-            caller -> callees
-                .computeIfAbsent(
-                    caller,
-                    first -> sitesIn(caller).flatMap(this::calleesOf).distinct().toList())
-                .stream())
-        .stream()
-        .flatMap(this::sitesIn)
-        .toList();
+    List<Site> reachable = new ArrayList<>();
+    CallGraph.<Executable>closure(methods.stream(), this::calledBy)
+        .forEach(method -> reachable.addAll(siteListOf(method)));
+    return reachable;
+  }
+
+  /** These methods, and those of the given sites that can call one of them. */
+  Set<Executable> leadingTo(Set<Executable> methods, List<Site> all) {
+    Map<Executable, List<Executable>> callers = new HashMap<>();
+    all.stream()
+        .map(Site::in)
+        .distinct()
+        .forEach(caller -> calledBy(caller)
+            .forEach(callee ->
+                callers.computeIfAbsent(callee, first -> new ArrayList<>()).add(caller)));
+    return closure(methods.stream(), callee -> callers.getOrDefault(callee, List.of()).stream());
+  }
+
+  private Stream<Executable> calledBy(Executable caller) {
+    return callees
+        .computeIfAbsent(
+            caller, first -> sitesIn(caller).flatMap(this::calleesOf).distinct().toList())
+        .stream();
   }
 
   Stream<Executable> calleesOf(Site site) {
-    Class<?> owner = ownerOf(site);
+    Class<?> owner = site.owner();
     if (site.usesField() || !application.contains(owner)) {
       return Stream.empty();
     }
     Stream<Class<?>> created = Stream.concat(setUpOf(owner), setUpOf(site.in().getDeclaringClass()))
         .flatMap(this::createdBy);
     Stream<Class<?>> receivers = Stream.concat(
-        Stream.of(owner), Stream.concat(beans.stream(), created).filter(owner::isAssignableFrom));
+        Stream.of(owner),
+        Stream.concat(
+            beansByType.getOrDefault(owner, List.of()).stream(),
+            created.filter(owner::isAssignableFrom)));
     return Stream.concat(
         innerMethods(site), receivers.flatMap(type -> target(site, type).stream()));
   }

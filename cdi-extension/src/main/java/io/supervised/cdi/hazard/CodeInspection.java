@@ -82,6 +82,11 @@ public final class CodeInspection {
     List<Class<?>> entities =
         supervised.stream().filter(bean -> EntityType.of(bean).isPresent()).toList();
 
+    Set<Executable> starting = sites.stream()
+        .filter(site -> ThreadStarts.startsTask(graph, site))
+        .map(Site::in)
+        .collect(Collectors.toSet());
+    Set<Executable> leadingToStart = graph.leadingTo(starting, sites);
     Set<String> hazards = new TreeSet<>();
     Set<Method> forking = new HashSet<>();
     new StubBypasses(graph, receivers, supervised).in(sites).forEach(hazards::add);
@@ -96,8 +101,10 @@ public final class CodeInspection {
               .unlessAccepted(HazardLog.LOG.commitsAfterTimeout(CallGraph.describe(unit)), unit)
               .forEach(hazards::add);
         }
-        for (Executable code : withReceivedLambdas(unit, receivers)) {
-          for (Site start : new ThreadStarts(graph, code, classes, entities).inUnit()) {
+        for (Executable code : withReceivedLambdas(unit, receivers)
+            .filter(leadingToStart::contains)
+            .toList()) {
+          for (Site start : new ThreadStarts(graph, code, classes, entities).inUnit(starting)) {
             graph
                 .unlessAccepted(describeStart(unit, start), unit, code, start.in())
                 .forEach(hazards::add);
@@ -137,20 +144,19 @@ public final class CodeInspection {
         List.copyOf(hazards), forking, new CreatedExceptions(graph, sites, supervised));
   }
 
-  private static List<Executable> withReceivedLambdas(Method unit, ReceiverTracer receivers) {
+  private static Stream<Executable> withReceivedLambdas(Method unit, ReceiverTracer receivers) {
     ValueFlow flow = receivers.flow();
     return Stream.concat(
-            Stream.of(unit),
-            flow.callersOf(unit).stream()
-                .flatMap(call -> ValueFlow.operandsFrom(call, 1))
-                .filter(argument -> argument.is(MemberUse.Kind.LAMBDA))
-                .flatMap(flow::producer)
-                .flatMap(receivers.graph()::calleesOf))
-        .toList();
+        Stream.of(unit),
+        flow.callersOf(unit).stream()
+            .flatMap(call -> ValueFlow.operandsFrom(call, 1))
+            .filter(argument -> argument.is(MemberUse.Kind.LAMBDA))
+            .flatMap(flow::producer)
+            .flatMap(receivers.graph()::calleesOf));
   }
 
   private static String describeStart(Method unit, Site start) {
-    String operation = CallGraph.ownerOf(start).getSimpleName() + "." + start.name() + "()";
+    String operation = start.owner().getSimpleName() + "." + start.name() + "()";
     return HazardLog.LOG.startsThreads(
         CallGraph.describe(unit), operation, CallGraph.describe(start.in()));
   }

@@ -92,7 +92,7 @@ final class EffectFinder {
   private boolean addReceivers(Set<Site> reached) {
     List<Class<?>> functions = reached.stream()
         .filter(site -> site.operands() > 1 && CallGraph.invokesFunction(site))
-        .<Class<?>>map(CallGraph::ownerOf)
+        .<Class<?>>map(Site::owner)
         .toList();
     Stream<Class<?>> providers = graph
         .ownBeans()
@@ -139,7 +139,7 @@ final class EffectFinder {
   }
 
   private static boolean fires(Site site) {
-    return CallGraph.ownerOf(site) == Event.class && site.name().equals("fire");
+    return site.owner() == Event.class && site.name().equals("fire");
   }
 
   private static boolean isObserver(Executable code) {
@@ -151,7 +151,7 @@ final class EffectFinder {
     if (fires(site)) {
       return graph.ownBeans().flatMap(graph::methodsOf).filter(EffectFinder::isObserver);
     }
-    Class<?> owner = CallGraph.ownerOf(site);
+    Class<?> owner = site.owner();
     return receivers.stream()
         .filter(type -> !type.isHidden()
             && site.usesMethod()
@@ -185,9 +185,7 @@ final class EffectFinder {
 
   private static boolean fits(Site lambda, Field[] captured) {
     int receivers =
-        captured.length > 0 && CallGraph.ownerOf(lambda).isAssignableFrom(captured[0].getType())
-            ? 1
-            : 0;
+        captured.length > 0 && lambda.owner().isAssignableFrom(captured[0].getType()) ? 1 : 0;
     return lambda
         .step()
         .member()
@@ -242,7 +240,7 @@ final class EffectFinder {
   }
 
   private Stream<Trace> tracesOf(Site site) {
-    Class<?> owner = CallGraph.ownerOf(site);
+    Class<?> owner = site.owner();
     String name = site.name();
     if (site.step().kind() == Kind.WRITE) {
       return trace(site, 0, change(site, owner, name));

@@ -23,10 +23,7 @@ record IgnoredKeys(CallGraph graph) {
 
   private boolean passesKey(Site site) {
     return site.name().equals("withIdempotencyKey")
-        || graph
-            .target(site)
-            .filter(callee -> hasKey(CallGraph.ownerOf(site), callee))
-            .isPresent();
+        || graph.target(site).filter(callee -> hasKey(site.owner(), callee)).isPresent();
   }
 
   static boolean hasKey(Class<?> bean, Executable code) {

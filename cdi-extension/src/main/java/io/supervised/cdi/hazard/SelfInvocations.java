@@ -98,11 +98,11 @@ final class SelfInvocations {
         || (CallGraph.isOverridable(method)
             && !graph.find(bean, CallGraph.signature(method)).orElseThrow().equals(method))) {
       return false;
+    } else if (isUnit(method) || Modifier.isPublic(method.getModifiers())) {
+      return true;
     }
     List<Site> callers = receivers.flow().callersOf(method);
-    return isUnit(method)
-        || Modifier.isPublic(method.getModifiers())
-        || callers.isEmpty()
+    return callers.isEmpty()
         || (CallGraph.isOverridable(method) && !callers.stream().allMatch(receivers::isInstance));
   }
 
@@ -115,13 +115,13 @@ final class SelfInvocations {
   private void follow(Path path, Site site) {
     List<Site> takers =
         site.step().kind() == Kind.LAMBDA ? receivers.flow().takersOf(site).toList() : List.of();
-    boolean inUnit = path.inUnit()
-        && takers.stream().noneMatch(taker -> CallGraph.ownerOf(taker) == ChildContext.class);
+    boolean inUnit =
+        path.inUnit() && takers.stream().noneMatch(taker -> taker.owner() == ChildContext.class);
     boolean caught =
         path.caught() || site.use().caught() || takers.stream().anyMatch(this::catches);
     Consumer<Executable> enter = next -> follow(new Path(path.entry(), next, inUnit, caught));
     graph.innerMethods(site).forEach(enter);
-    Class<?> owner = CallGraph.ownerOf(site);
+    Class<?> owner = site.owner();
     if (!owner.isAssignableFrom(bean)) {
       if (owner.isNestmateOf(bean) && receivers.isInstance(site)) {
         graph.target(site).ifPresent(enter);
@@ -161,7 +161,7 @@ final class SelfInvocations {
     return unit.isAnnotationPresent(UnitOfWork.class)
         || graph.reachableFrom(List.of(unit)).stream()
             .anyMatch(site -> StubBypasses.obtainsStub(site)
-                || (supervised.contains(CallGraph.ownerOf(site))
+                || (supervised.contains(site.owner())
                     && (!receivers.isInstance(site)
                         || (inUnit && site.step().kind() == Kind.WRITE))));
   }

@@ -17,14 +17,13 @@ record StubBypasses(CallGraph graph, ReceiverTracer receivers, Collection<Class<
         .filter(site -> !isComparison(site) && receivers.mayBeStub(site))
         .flatMap(site -> graph.unlessAccepted(
             HazardLog.LOG.bypassed(
-                CallGraph.describe(site.in()),
-                CallGraph.ownerOf(site).getSimpleName() + "." + site.name()),
+                CallGraph.describe(site.in()), site.owner().getSimpleName() + "." + site.name()),
             site.in()));
   }
 
   /** A superclass may also serve plain objects, so it counts only where a method gets its receiver from the API. */
   private boolean mayUseChild(Site site) {
-    Class<?> owner = CallGraph.ownerOf(site);
+    Class<?> owner = site.owner();
     return supervised.contains(owner)
         || (owner != Object.class
             && supervised.stream().anyMatch(owner::isAssignableFrom)

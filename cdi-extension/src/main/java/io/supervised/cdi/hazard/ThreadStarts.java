@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinTask;
+import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -42,8 +43,8 @@ final class ThreadStarts {
       Event.class, "fireAsync");
 
   /** The same for the types that Java 17 lacks. */
-  private static final String STARTING_IN_LATER_RELEASES =
-      "java/.*/(Thread\\$Builder.*\\.start|StructuredTaskScope.*\\.fork|Gatherers\\.mapConcurrent)";
+  private static final Pattern STARTING_IN_LATER_RELEASES = Pattern.compile(
+      "java/.*/(Thread\\$Builder.*\\.start|StructuredTaskScope.*\\.fork|Gatherers\\.mapConcurrent)");
 
   private final CallGraph graph;
   private final Collection<Class<?>> beans;
@@ -71,8 +72,12 @@ final class ThreadStarts {
     this.receivers = new ReceiverTracer(graph, flow, children);
   }
 
-  List<Site> inUnit() {
-    return sites.stream().filter(this::startsCallingTask).toList();
+  /** Those in the given methods, which include all that {@linkplain #startsTask start a task}. */
+  List<Site> inUnit(Set<Executable> starting) {
+    return sites.stream()
+        .filter(site -> starting.contains(site.in()))
+        .filter(this::startsCallingTask)
+        .toList();
   }
 
   /** Those outside the lambdas that may be steps. */
@@ -114,22 +119,29 @@ final class ThreadStarts {
   }
 
   private static boolean usesStream(Site site) {
-    return BaseStream.class.isAssignableFrom(CallGraph.ownerOf(site));
+    return BaseStream.class.isAssignableFrom(site.owner());
+  }
+
+  /** Whether a site passes any work to another thread. Unlike what that work reaches, this is the same for all callers. */
+  static boolean startsTask(CallGraph graph, Site site) {
+    return site.usesMethod()
+        && (site.owner() == StreamSupport.class
+            || isStarting(site)
+            || callsAsynchronousMethod(graph, site));
   }
 
   private boolean startsCallingTask(Site site) {
-    Class<?> owner = CallGraph.ownerOf(site);
-    if (!site.usesMethod()) {
+    Class<?> owner = site.owner();
+    if (!startsTask(graph, site)) {
       return false;
-    } else if (callsAsynchronousMethod(site)) {
+    } else if (callsAsynchronousMethod(graph, site)) {
       return withCallees(site).anyMatch(this::callsChild)
           || reachesChild(ValueFlow.operandsFrom(site, 1));
     } else if (owner == StreamSupport.class) {
       return !ValueFlow.operand(site, Math.max(0, site.operands() - 1))
               .allMatch(parallel -> parallel.is(Kind.ZERO))
           && callsChildIn(new Value(site));
-    } else if (!isStarting(owner, site)) {
-      return false;
+
     } else if (site.name().startsWith("parallel")) {
       return callsChildIn(new Value(site));
     } else if (owner == Event.class) {
@@ -144,15 +156,17 @@ final class ThreadStarts {
         Stream.concat(ValueFlow.operandsFrom(site, first), flow.suppliers(site, first)));
   }
 
-  private static boolean isStarting(Class<?> owner, Site site) {
+  private static boolean isStarting(Site site) {
     return STARTING.entrySet().stream()
-            .anyMatch(each ->
-                each.getKey().isAssignableFrom(owner) && site.name().matches(each.getValue()))
-        || (site.step().owner() + "." + site.name()).matches(STARTING_IN_LATER_RELEASES);
+            .anyMatch(each -> each.getKey().isAssignableFrom(site.owner())
+                && site.name().matches(each.getValue()))
+        || STARTING_IN_LATER_RELEASES
+            .matcher(site.step().owner() + "." + site.name())
+            .matches();
   }
 
-  private boolean callsAsynchronousMethod(Site site) {
-    Class<?> owner = CallGraph.ownerOf(site);
+  private static boolean callsAsynchronousMethod(CallGraph graph, Site site) {
+    Class<?> owner = site.owner();
     return (!owner.isAssignableFrom(site.in().getDeclaringClass())
             && isAsynchronous(owner)
             && site.step().kind() == Kind.CALL)
@@ -215,7 +229,7 @@ final class ThreadStarts {
   }
 
   private boolean callsChild(Site site) {
-    Class<?> owner = CallGraph.ownerOf(site);
+    Class<?> owner = site.owner();
     return owner == Entities.class
         || (owner == Child.class && site.name().equals("send"))
         || (graph.target(site).filter(CallGraph::isOverridable).isPresent()

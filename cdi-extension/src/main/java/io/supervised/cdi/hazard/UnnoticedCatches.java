@@ -85,11 +85,11 @@ record UnnoticedCatches(CallGraph graph, Set<Class<?>> beans) {
   }
 
   private static boolean proceeds(Site site) {
-    return CallGraph.ownerOf(site) == InvocationContext.class && site.name().equals("proceed");
+    return site.owner() == InvocationContext.class && site.name().equals("proceed");
   }
 
   private static boolean delegates(Site site, Class<?> bean, Set<Method> atomic) {
-    Class<?> decorated = CallGraph.ownerOf(site);
+    Class<?> decorated = site.owner();
     return decorated.isAssignableFrom(bean)
         && decorated.isAssignableFrom(site.in().getDeclaringClass())
         && atomic.stream().anyMatch(method -> method.getName().equals(site.name()));

@@ -82,7 +82,7 @@ final class ValueFlow {
 
   private boolean mayRun(Site site, Executable method) {
     return (CallGraph.isOverridable(method)
-            && CallGraph.ownerOf(site).isAssignableFrom(method.getDeclaringClass()))
+            && site.owner().isAssignableFrom(method.getDeclaringClass()))
         || graph.target(site).filter(method::equals).isPresent();
   }
 
@@ -123,8 +123,8 @@ final class ValueFlow {
             .flatMap(caller -> operand(caller, value.step().index()));
       case READ ->
         byMember.getOrDefault(value.step().member(), List.of()).stream()
-            .filter(site -> site.step().kind() == Kind.WRITE
-                && CallGraph.ownerOf(site).isAssignableFrom(value.owner()))
+            .filter(site ->
+                site.step().kind() == Kind.WRITE && site.owner().isAssignableFrom(value.owner()))
             .flatMap(write -> operand(write, 1));
       case CALL, DIRECT_CALL ->
         producer(value)
@@ -170,7 +170,7 @@ final class ValueFlow {
       index = new HashMap<>();
       for (Site site : sites) {
         boolean passesValue = site.operands() > 1 || site.step().kind() == Kind.LAMBDA;
-        if (passesValue && (graph.usesLibrary(site) || CallGraph.ownerOf(site).isInterface())) {
+        if (passesValue && (graph.usesLibrary(site) || site.owner().isInterface())) {
           for (Value origin : CallGraph.closure(operand(site, 0), this::directSources)) {
             index
                 .computeIfAbsent(identityOf(origin), first -> new ArrayList<>())
