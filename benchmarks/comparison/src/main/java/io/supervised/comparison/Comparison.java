@@ -11,6 +11,7 @@ import io.supervised.comparison.row.LifeCounts;
 import io.supervised.comparison.row.Lives;
 import io.supervised.comparison.row.ManyLives;
 import io.supervised.comparison.row.Overload;
+import io.supervised.comparison.row.RestingNode;
 import io.supervised.comparison.row.Row;
 import io.supervised.comparison.row.ScannedPages;
 import io.supervised.comparison.row.SleepingRuns;
@@ -81,6 +82,7 @@ public final class Comparison {
       new WakeUps(),
       new Starts(),
       new Idleness(),
+      new RestingNode(),
       new Crashes("crashes", Workload.PLAIN),
       new Crashes("durable-crashes", new Workload(Workload.Work.COUNTER, true, "")),
       new Crashes(

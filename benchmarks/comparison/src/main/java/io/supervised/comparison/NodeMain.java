@@ -98,6 +98,8 @@ final class NodeMain {
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "classes" -> ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+      case "threads" -> ManagementFactory.getThreadMXBean().getThreadCount();
+      case "wake-ups" -> ProcessCounts.wakeUps();
       case "waits" -> ProcessCounts.waits();
       case "writes" -> ProcessCounts.writes();
       case "allocated" -> ProcessCounts.allocatedBytes();
