@@ -138,7 +138,8 @@ class WatchPublisherTest {
     NodeId self = new NodeId(new UUID(1, 1));
     return new Watches(
         new FixedCluster(self, List.of(self), Map.of(CHILD, self)),
-        child -> CompletableFuture.completedStage(Optional.of(new StateVersion("start", "later"))),
+        child -> CompletableFuture.completedStage(
+            Optional.of(known -> known.matches(new StateVersion("start", "later")))),
         () -> 0,
         () -> 0,
         (to, frame) -> false,

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  */
 public final class WorkflowGuard {
 
-  private static final String RUN_CLASS = "io.supervised.workflow.WorkflowEntity";
   private static final String MESSAGE_PREFIX = "io.supervised.workflow.Protocol$";
   private static final String INBOX_PREFIX = EntityType.WORKFLOW_INBOXES + "/";
 
@@ -42,7 +41,7 @@ public final class WorkflowGuard {
 
   private static boolean isWorkflow(SupervisedBean bean) {
     return Stream.<Class<?>>iterate(bean.type(), Objects::nonNull, Class::getSuperclass)
-        .anyMatch(type -> type.getName().equals(RUN_CLASS));
+        .anyMatch(type -> type.getName().equals(EntityType.WORKFLOW_CLASS));
   }
 
   boolean hasWorkflows() {

@@ -24,6 +24,9 @@ public record EntityType(String name) {
   /** The type of {@code supervised-workflow} that forwards the requests for one run. Its messages end with that run. */
   public static final String WORKFLOW_INBOXES = "supervised-workflow-inbox";
 
+  /** The superclass of all workflows, which are an optional library. */
+  public static final String WORKFLOW_CLASS = "io.supervised.workflow.WorkflowEntity";
+
   private static final char SEPARATOR = '/';
   private static final char ESCAPE = '\u2426';
   private static final int FLIPPED_BITS = 0x2400;

@@ -1,17 +1,12 @@
 package io.supervised.engine.feature.watch;
 
-import io.supervised.engine.child.activation.LiveChild;
-import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.entity.Incarnation;
-import io.supervised.engine.child.ledger.Ledger;
-import io.supervised.engine.codec.snapshot.Snapshot;
-import java.util.UUID;
 
 /**
  * Names a state of a child for its watchers. Every holder computes the same version, also for a passivated child.
  *
  * @param incarnation the text of its {@link Incarnation}; empty for any child
- * @param digest the digest of its state; empty for any state
+ * @param digest as {@link PresentState} computes it; empty for any state
  */
 public record StateVersion(String incarnation, String digest) {
 
@@ -23,19 +18,6 @@ public record StateVersion(String incarnation, String digest) {
    * it.
    */
   public static final StateVersion NONE = new StateVersion("", "-");
-
-  public static StateVersion of(UUID startId, Snapshot record) {
-    UUID digest = UUID.nameUUIDFromBytes(Ledger.strip(record).bytes());
-    return new StateVersion(Incarnation.of(startId, record).text(), digest.toString());
-  }
-
-  /** The version of the last checkpoint, which may not be replicated yet. */
-  static StateVersion of(LiveChild child) {
-    StateKeeper state = child.keeper();
-    return state == null || child.isTerminating()
-        ? NONE
-        : of(child.plan().state().startId(), state.checkpoint());
-  }
 
   /** Reads the result of {@link #text}. */
   public static StateVersion parse(String text) {
@@ -57,5 +39,10 @@ public record StateVersion(String incarnation, String digest) {
   public boolean matches(StateVersion current) {
     return (incarnation.isEmpty() || incarnation.equals(current.incarnation))
         && (digest.isEmpty() || digest.equals(current.digest));
+  }
+
+  /** Whether a version that a watcher knows describes a child whose version is {@link #NONE}. */
+  boolean matchesAbsence() {
+    return matches(NONE);
   }
 }

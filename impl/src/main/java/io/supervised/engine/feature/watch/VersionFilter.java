@@ -22,7 +22,9 @@ final class VersionFilter implements CallFilter {
     if (!readsCommittedState(child)) {
       throw WatchLog.LOG.uncommittedState(child.plan().name());
     }
-    StateVersion version = StateVersion.of(child);
+    StateVersion version = PresentState.of(child)
+        .map(state -> state.versionFor(call.method()))
+        .orElse(StateVersion.NONE);
     if (!StateVersion.parse(read.version()).withAnyState().matches(version)) {
       throw WatchLog.LOG.deleted(child.plan().name());
     }

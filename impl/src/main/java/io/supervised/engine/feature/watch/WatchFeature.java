@@ -46,7 +46,7 @@ public record WatchFeature(Watches watches, Codec codec, Executor callbacks)
     TaskTimer reader = new TaskTimer("supervised-" + nodeName + "-watch");
     Watches watches = new Watches(
         routes,
-        new VersionReader(host, segments, names, reader)::versionOf,
+        new VersionReader(host, segments, names, reader)::currentVersions,
         System::nanoTime,
         host.timerClock()::nanoTime,
         calls::send,

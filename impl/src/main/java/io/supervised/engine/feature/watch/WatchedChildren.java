@@ -26,13 +26,13 @@ final class WatchedChildren {
   private static final long EXPIRY_NANOS = 3 * SharedWaits.RENEWAL_NANOS;
 
   private final Watches node;
-  private final Function<String, CompletionStage<Optional<StateVersion>>> versions;
+  private final Function<String, CompletionStage<Optional<Predicate<StateVersion>>>> versions;
   private final Map<String, Map<Watcher, Known>> interests = new ConcurrentHashMap<>();
 
   private record Known(StateVersion version, long renewed) {}
 
   WatchedChildren(
-      Watches node, Function<String, CompletionStage<Optional<StateVersion>>> versions) {
+      Watches node, Function<String, CompletionStage<Optional<Predicate<StateVersion>>>> versions) {
     this.node = node;
     this.versions = versions;
   }
@@ -80,12 +80,12 @@ final class WatchedChildren {
   private void compare(String child, Map<Watcher, Known> watchers) {
     var unused = versions.apply(child).thenAccept(found -> {
       // A read makes the watcher learn the location of a child that has moved.
-      Optional<StateVersion> version =
-          found.or(() -> node.cluster.remoteLocation(child).map(any -> StateVersion.NONE));
+      Optional<Predicate<StateVersion>> current = found.or(
+          () -> node.cluster.remoteLocation(child).map(any -> StateVersion::matchesAbsence));
       watchers.forEach((watcher, known) -> {
-        if (version.filter(known.version()::matches).isEmpty()
+        if (current.filter(valid -> valid.test(known.version())).isEmpty()
             && remove(child, watcher, latest -> latest.version().equals(known.version()))) {
-          node.send(watcher.node(), new Notice(watcher.watch(), version.isPresent()));
+          node.send(watcher.node(), new Notice(watcher.watch(), current.isPresent()));
         }
       });
     });
@@ -110,8 +110,8 @@ final class WatchedChildren {
     for (String child : interests.keySet()) {
       Waits.join(
               Timeouts.orElse(versions.apply(child).toCompletableFuture(), Optional.empty(), 1_000))
-          .ifPresent(version -> interestsIn(child).forEach((watcher, known) -> {
-            if (known.version().matches(version)) {
+          .ifPresent(valid -> interestsIn(child).forEach((watcher, known) -> {
+            if (valid.test(known.version())) {
               current.add(watcher);
             }
           }));

@@ -53,7 +53,7 @@ public final class Watches implements WriteObserver {
   /** {@code peers} sends a frame to another node, and returns false if it was certainly not sent. */
   public Watches(
       ChildLocations cluster,
-      Function<String, CompletionStage<Optional<StateVersion>>> versions,
+      Function<String, CompletionStage<Optional<Predicate<StateVersion>>>> versions,
       LongSupplier clock,
       LongSupplier timerClock,
       BiPredicate<NodeId, CallFrame> peers,
