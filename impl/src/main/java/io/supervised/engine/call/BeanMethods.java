@@ -91,10 +91,9 @@ record BeanMethods(Class<?> bean, Map<Long, BeanMethods.Target> methods, Set<Lon
     }
     Target target = find(type, method);
     return target != null
-        ? CreatingMethods.mayCreate(bean, target.method())
+        ? target.mode().creates()
         : methods.values().stream()
-            .map(Target::method)
-            .anyMatch(each -> CreatingMethods.mayCreate(bean, each)
-                && Declarations.of(bean, each).onMethod(Receive.class).isPresent());
+            .anyMatch(each -> each.mode().creates()
+                && Declarations.of(bean, each.method()).onMethod(Receive.class).isPresent());
   }
 }

@@ -38,7 +38,9 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
 
   /** A type in the signature of a method that this type declares or inherits. */
   public DeclaredType typeIn(Method method, Type generic) {
-    return asSupertype(method.getDeclaringClass()).resolve(generic);
+    return generic instanceof Class<?> plain
+        ? of(plain)
+        : asSupertype(method.getDeclaringClass()).resolve(generic);
   }
 
   /** This type as one of its supertypes; without arguments if it is none. */
