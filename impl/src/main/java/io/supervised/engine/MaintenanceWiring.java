@@ -40,7 +40,7 @@ final class MaintenanceWiring {
     // A restore overwrites no lock, and holders must be able to renew theirs.
     pause.exempt(child -> child.startsWith(LockTable.PREFIX));
     parts.lifecycle.onJoin(pause::onJoin);
-    parts.lifecycle.everyBlocking(RestorePause.POLL_INTERVAL, pause::poll);
+    parts.lifecycle.every(RestorePause.POLL_INTERVAL, pause::poll);
     parts.lifecycle.reportsOne(() -> pause.incomplete().map(ClusterRestore::problem));
 
     FormatRiseLog formats = new FormatRiseLog(parts.formats);

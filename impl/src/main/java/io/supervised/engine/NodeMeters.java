@@ -49,7 +49,7 @@ public final class NodeMeters {
     Runnable poll = () -> segments.poll(
         BackupMarker.KEY, marker -> lastBackup = Optional.of(BackupMarker.timeOf(marker)));
     lifecycle.onJoin(poll);
-    lifecycle.everyBlocking(BackupMarker.POLL_INTERVAL, poll);
+    lifecycle.every(BackupMarker.POLL_INTERVAL, poll);
     store()
         .ifPresent(used ->
             used.onWrite(nanos -> observer.ifPresent(present -> present.storeWritten(nanos))));

@@ -80,7 +80,9 @@ public final class Node {
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);
     parts.lifecycle.everyWhile(
-        () -> parts.loop.state().leads(), PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
+        () -> parts.loop.state().leads() && parts.placement.hasGroups(),
+        PLACEMENT_GROUP_INTERVAL,
+        this::pollPlacementGroups);
   }
 
   /**
@@ -302,9 +304,9 @@ public final class Node {
   }
 
   /**
-   * Polls the placement groups, because change notifications are unreliable when partitions of the data grid merge. The
-   * leader does so often, because the first start in a new group waits for its grants. These change the routes, upon
-   * which the other members poll.
+   * Polls the placement groups, because change notifications are unreliable when partitions of the data grid merge. Once
+   * the application uses groups, the leader does so often, because the first start in a new one waits for its grants. These
+   * change the routes, upon which the other members poll.
    */
   private void pollPlacementGroups() {
     parts.segments.poll(RegistryKey.GROUPS, this::updatePlacementGroups);

@@ -8,7 +8,7 @@
        buffered_input_stream_size="65536" buffered_output_stream_size="65536"
        message_processing_policy="io.supervised.engine.cluster.patch.DirectDelivery"
        bundler_type="io.supervised.engine.cluster.patch.ReusingBundler" use_vthreads="false"
-       thread_pool.min_threads="0" thread_pool.max_threads="200" thread_pool.keep_alive_time="30s"/>
+       thread_pool.min_threads="0" thread_pool.max_threads="200" thread_pool.keep_alive_time="5s"/>
   <TCPPING initial_hosts="@hosts@" port_range="0" num_discovery_runs="6" return_entire_cache="@partial@"/>
   <MERGE3 min_interval="500ms" max_interval="1500ms"/>
   <!-- sees a process die at once; its own bind_addr keeps it off the wildcard address -->

@@ -10,12 +10,19 @@ import java.util.concurrent.TimeUnit;
 /** The kinds of pool that {@link java.util.concurrent.Executors} lacks. */
 public final class ThreadPools {
 
+  private static final long BURST_IDLE_MILLIS = 250;
+
   private ThreadPools() {}
 
   /** Gives each task a thread at once, and refuses it beyond the limit. Idle threads end. */
   public static ThreadPoolExecutor growing(int max, long idleMillis, ThreadFactory threads) {
     return new ThreadPoolExecutor(
         0, max, idleMillis, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), threads);
+  }
+
+  /** Gives each task a thread at once. For rare tasks that come together, whose threads end soon afterwards. */
+  public static ThreadPoolExecutor forBursts(ThreadFactory threads) {
+    return growing(Integer.MAX_VALUE, BURST_IDLE_MILLIS, threads);
   }
 
   /** Runs tasks in order on one thread, which ends when it is idle. */

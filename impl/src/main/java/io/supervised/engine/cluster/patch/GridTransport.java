@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.patch;
 
 import io.supervised.engine.base.problem.FallbackCounter;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.tls.SocketQueues;
 import io.supervised.engine.core.member.Member;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -64,7 +64,7 @@ public final class GridTransport extends TCP {
   @Override
   public void start() throws Exception {
     ExecutorService threads =
-        Executors.newCachedThreadPool(task -> getThreadFactory().newThread(task, "connecting"));
+        ThreadPools.forBursts(task -> getThreadFactory().newThread(task, "connecting"));
     pendingConnections = new PendingConnections(
         threads, (to, message) -> super.send(to, message, 0, message.length), System::nanoTime);
     connecting = threads;

@@ -25,7 +25,10 @@ final class PendingConnections {
 
   private static final int QUEUE_CAPACITY = 256;
 
-  /** How long a local port must have refused, and how long it is then left alone. */
+  /** How long a local port must have refused before it counts as unused. */
+  static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** How long an unused port is left alone. */
   static final Duration PAUSE = Duration.ofSeconds(20);
 
   private final Executor connecting;
@@ -61,7 +64,7 @@ final class PendingConnections {
   private boolean isUnused(Address address) {
     Refusals known = refusals.get(address);
     return known != null
-        && known.last() - known.first() >= PAUSE.toNanos()
+        && known.last() - known.first() >= PATIENCE.toNanos()
         && clock.getAsLong() - known.last() < PAUSE.toNanos();
   }
 

@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.NodeId;
@@ -71,7 +72,7 @@ public final class PeerNetwork implements AutoCloseable {
     this.events = events;
     this.serving = Executors.newCachedThreadPool(threads("from-"));
     this.lifeSocket = new LifeSocket(options, this::hello, new InboundHandler(), serving);
-    this.dialling = Executors.newCachedThreadPool(threads("dial-"));
+    this.dialling = ThreadPools.forBursts(threads("dial-"));
     this.scheduler = new ScheduledThreadPoolExecutor(1, threads("pace-"));
     scheduler.setRemoveOnCancelPolicy(true);
     options.addresses().forEach(this::add);

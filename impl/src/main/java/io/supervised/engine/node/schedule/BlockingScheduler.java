@@ -3,10 +3,10 @@ package io.supervised.engine.node.schedule;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Scheduler;
+import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.node.log.EngineLog;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -14,13 +14,17 @@ import java.util.function.BooleanSupplier;
 /** Runs the periodic tasks that may block or scan. Each running task has its own thread, so none delays another. Thread-safe. */
 public final class BlockingScheduler implements Scheduler, AutoCloseable {
 
+  /** Longer than the period of the frequent tasks, which would otherwise start a thread for each turn. */
+  private static final long IDLE_MILLIS = 3_000;
+
   private final TaskTimer timer;
   private final ExecutorService threads;
 
   /** Creates a scheduler that uses {@code timer} only to hand the due tasks to their threads. */
   BlockingScheduler(TaskTimer timer, String threadName) {
     this.timer = timer;
-    this.threads = Executors.newCachedThreadPool(DaemonThreads.factory(threadName));
+    this.threads =
+        ThreadPools.growing(Integer.MAX_VALUE, IDLE_MILLIS, DaemonThreads.factory(threadName));
   }
 
   @Override

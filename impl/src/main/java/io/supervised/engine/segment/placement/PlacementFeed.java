@@ -47,6 +47,10 @@ public final class PlacementFeed {
     }
   }
 
+  public synchronized boolean hasGroups() {
+    return !groups.isEmpty();
+  }
+
   /** Whether the core has processed the latest placement. */
   public synchronized boolean isNewest(Placement known) {
     return known == published;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jgroups.Address;
@@ -28,8 +30,8 @@ class PendingConnectionsTest {
   void a_local_port_that_keeps_refusing_is_tried_rarely_until_it_is_in_use() {
     assertThat(attemptsForTwoMessages()).isEqualTo(2);
 
-    for (int round = 0; round < 2; round++) {
-      now.addAndGet(PendingConnections.PAUSE.toNanos());
+    for (Duration wait : List.of(PendingConnections.PATIENCE, PendingConnections.PAUSE)) {
+      now.addAndGet(wait.toNanos());
       assertThat(attemptsForTwoMessages()).isOne();
     }
 
