@@ -19,6 +19,7 @@ public final class CallPlans {
   private final List<Class<?>> beans;
   private final Duration deadline;
   private final Map<Called, CallPlan> plans = new ConcurrentHashMap<>();
+  private final Map<Called, CallMode> modes = new ConcurrentHashMap<>();
   private final Map<CallPlan, String> contracts = new ConcurrentHashMap<>();
   private final Set<CallPlan> calledWithoutKey = ConcurrentHashMap.newKeySet();
 
@@ -53,7 +54,8 @@ public final class CallPlans {
 
   /** The mode of a method that is called through the given type. */
   public CallMode modeOf(Class<?> type, Method method) {
-    return CallMode.of(CallPlan.beanOf(beans, type), method);
+    return modes.computeIfAbsent(
+        new Called(type, method), first -> CallMode.of(CallPlan.beanOf(beans, type), method));
   }
 
   Duration timeoutOf(CallPlan plan, @Nullable Duration within) {
