@@ -1,5 +1,7 @@
 package io.supervised.cdi.hazard;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.Supervisor;
 import io.supervised.cdi.hazard.CallGraph.Site;
 import io.supervised.cdi.transaction.UnitBeans;
@@ -12,6 +14,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,18 +85,27 @@ public final class CodeInspection {
     List<Class<?>> entities =
         supervised.stream().filter(bean -> EntityType.of(bean).isPresent()).toList();
 
-    Set<Executable> starting = sites.stream()
+    Map<Class<?>, Set<Method>> unitsByBean = new HashMap<>();
+    subjects.forEach(bean -> unitsByBean.put(
+        bean,
+        methodsOf(
+            graph, bean, method -> hasUnits.test(bean) && UnitBeans.beginsUnit(bean, method))));
+    List<Site> inUnits = graph.reachableFrom(unitsByBean.values().stream()
+        .flatMap(Set::stream)
+        .flatMap(unit -> withReceivedLambdas(unit, receivers))
+        .toList());
+    Set<Executable> starting = inUnits.stream()
         .filter(site -> ThreadStarts.startsTask(graph, site))
         .map(Site::in)
         .collect(Collectors.toSet());
-    Set<Executable> leadingToStart = graph.leadingTo(starting, sites);
+    Set<Executable> leadingToStart = graph.leadingTo(starting, inUnits);
+
     Set<String> hazards = new TreeSet<>();
     Set<Method> forking = new HashSet<>();
     new StubBypasses(graph, receivers, supervised).in(sites).forEach(hazards::add);
     for (Class<?> bean : subjects) {
       boolean entity = EntityType.of(bean).isPresent();
-      Set<Method> units = methodsOf(
-          graph, bean, method -> hasUnits.test(bean) && UnitBeans.beginsUnit(bean, method));
+      Set<Method> units = requireNonNull(unitsByBean.get(bean));
       for (Method unit : units) {
         if (Stream.of("Asynchronous", "Timeout", "Fallback")
             .allMatch(name -> hasFaultTolerance(bean, unit, name))) {

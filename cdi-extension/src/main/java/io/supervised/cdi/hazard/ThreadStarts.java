@@ -141,7 +141,6 @@ final class ThreadStarts {
       return !ValueFlow.operand(site, Math.max(0, site.operands() - 1))
               .allMatch(parallel -> parallel.is(Kind.ZERO))
           && callsChildIn(new Value(site));
-
     } else if (site.name().startsWith("parallel")) {
       return callsChildIn(new Value(site));
     } else if (owner == Event.class) {
