@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 /** The kinds of pool that {@link java.util.concurrent.Executors} lacks. */
 public final class ThreadPools {
 
-  private static final long BURST_IDLE_MILLIS = 250;
+  /** Long enough that a task which runs every second keeps its thread. */
+  private static final long BURST_IDLE_MILLIS = 1_500;
 
   private ThreadPools() {}
 

@@ -82,7 +82,12 @@ final class PendingConnections {
       }
       waiting.put(to, new ArrayDeque<>());
     }
-    connecting.execute(() -> sendAll(to, message));
+    try {
+      connecting.execute(() -> sendAll(to, message));
+    } catch (RuntimeException | OutOfMemoryError noThread) {
+      dropMessages(to); // or all later ones would wait for this attempt
+      throw noThread;
+    }
   }
 
   private void sendAll(Address to, byte[] first) {
@@ -100,9 +105,13 @@ final class PendingConnections {
         long now = clock.getAsLong();
         refusals.merge(to, new Refusals(now, now), (old, next) -> new Refusals(old.first(), now));
       }
-      synchronized (waiting) {
-        waiting.remove(to);
-      }
+      dropMessages(to);
+    }
+  }
+
+  private void dropMessages(Address to) {
+    synchronized (waiting) {
+      waiting.remove(to);
     }
   }
 

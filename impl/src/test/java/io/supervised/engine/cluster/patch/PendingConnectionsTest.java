@@ -1,11 +1,14 @@
 package io.supervised.engine.cluster.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jgroups.Address;
@@ -37,6 +40,23 @@ class PendingConnectionsTest {
 
     connections.inUse(PORT);
     assertThat(attemptsForTwoMessages()).isEqualTo(2);
+  }
+
+  @Test
+  void an_attempt_that_gets_no_thread_does_not_block_the_next() {
+    AtomicBoolean exhausted = new AtomicBoolean(true);
+    PendingConnections scarce = new PendingConnections(
+        task -> {
+          if (exhausted.getAndSet(false)) {
+            throw new RejectedExecutionException("no thread");
+          }
+          task.run();
+        },
+        (to, message) -> attempts.incrementAndGet(),
+        now::get);
+    assertThatThrownBy(() -> scarce.send(PORT, new byte[1])).hasMessage("no thread");
+    scarce.send(PORT, new byte[1]);
+    assertThat(attempts).hasValue(1);
   }
 
   private int attemptsForTwoMessages() {
