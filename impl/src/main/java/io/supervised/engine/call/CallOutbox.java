@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallOutbox {
   private static final Backoff BACKOFF = new Backoff(1, 20);
-  private static final int SWEEPS_PER_START_RETRY = 4;
   private static final int PROBE_MILLIS = 50;
 
   private final Shared shared;
@@ -44,7 +43,6 @@ final class CallOutbox {
   private boolean probing; // one call at a time, until the host runs or keeps one
   private boolean backingOff;
   private boolean starting; // the child is about to run, so the sweep ends the backoff
-  private int sweepsWhileStarting;
   private OptionalLong probedAt = OptionalLong.empty(); // while the probe has no timer
   private long backoffMillis = BACKOFF.millis();
   private boolean retired;
@@ -100,12 +98,9 @@ final class CallOutbox {
     flush();
   }
 
-  /**
-   * A start usually reports its end first, so a timer for each would wake a thread in vain. After the first sweep, only some retry,
-   * because the retries for all children of a failover would delay their starts.
-   */
+  /** A start usually reports its end first, so a timer for each would wake a thread in vain. */
   synchronized void retryIfStarting() {
-    if (starting && sweepsWhileStarting++ % SWEEPS_PER_START_RETRY == 0) {
+    if (starting) {
       retry();
     }
   }
@@ -222,7 +217,6 @@ final class CallOutbox {
       call = id.stream() == stream ? sent.remove(id.number()) : null;
       if (call != null) {
         backoffMillis = BACKOFF.millis();
-        sweepsWhileStarting = 0;
         probing = false;
         advanceStream();
       }
