@@ -5,6 +5,7 @@ import static io.supervised.workflow.WorkflowStatus.COMPLETED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.DeliveryPolicy;
@@ -357,5 +358,19 @@ class CancellationTest extends ScriptedRuns {
     Path file = Path.of("src/test/resources/io/supervised/workflow/cancelled.journal");
     assertThatCode(() -> workflows.checkReplay(Scripted.class, Files.readAllBytes(file)))
         .doesNotThrowAnyException();
+  }
+
+  /** The file has a run that a bug has made stuck, after its rollback ran. Never write it again. */
+  @Test
+  void a_stored_journal_remembers_the_clean_up_that_a_bug_has_run() throws IOException {
+    byte[] stored =
+        Files.readAllBytes(Path.of("src/test/resources/io/supervised/workflow/unwound.journal"));
+    id = "unwound";
+    deploy(steps -> {});
+    assertThatThrownBy(() -> workflows.checkReplay(Scripted.class, stored))
+        .hasMessageContainingAll("SUPV08741", "'rollback'");
+
+    deploy(steps -> effect(steps, "rollback"));
+    assertThatCode(() -> workflows.checkReplay(Scripted.class, stored)).doesNotThrowAnyException();
   }
 }
