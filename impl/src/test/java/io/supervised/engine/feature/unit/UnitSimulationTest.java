@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Units of work and unique values keep their invariants under faults, and each safeguard is necessary. */
-@Tag("simulation")
 class UnitSimulationTest {
 
   /** The number of schedules; {@code -Dunit.schedules} overrides it. */
@@ -40,11 +39,13 @@ class UnitSimulationTest {
   }
 
   @Test
+  @Tag("simulation")
   void no_schedule_breaks_an_invariant() {
     assertThat(firstFailure(Mutant.NONE, SCHEDULES)).isEmpty();
   }
 
   @Test
+  @Tag("simulation")
   void a_seed_determines_its_schedule() {
     assertThat(new UnitSimulation(1, Mutant.NONE).run())
         .hasToString(new UnitSimulation(1, Mutant.NONE).run().toString());
@@ -52,6 +53,7 @@ class UnitSimulationTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NO_FENCE", "EARLIER_FENCE"})
+  @Tag("proof")
   void without_a_fresh_fence_a_verdict_is_wrong(Mutant mutant) {
     assertThat(brokenInvariant(mutant))
         .get()
@@ -65,18 +67,21 @@ class UnitSimulationTest {
   }
 
   @Test
+  @Tag("proof")
   void requests_that_wait_like_calls_leave_entities_locked() {
     assertThat(brokenInvariant(Mutant.ORDINARY_ROUTE)).contains(Invariant.PROGRESS);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"NO_CLAIM", "EXPIRING_CLAIM"})
+  @Tag("proof")
   void a_value_is_duplicated_unless_its_claim_outlasts_the_commit(Mutant mutant) {
     assertThat(brokenInvariant(mutant)).contains(Invariant.UNIQUE);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"UNSEEN_INTENT", "UNSEEN_COORDINATOR"})
+  @Tag("proof")
   void a_lookup_must_see_the_changes_that_are_about_to_commit(Mutant mutant) {
     assertThat(brokenInvariant(mutant)).contains(Invariant.SERIALIZABLE);
   }
