@@ -72,7 +72,7 @@ public interface SegmentLog extends BasicLogger {
   @Message(
       id = 1850,
       value =
-          "The state row of child '%s' was not written, because this activation has ended or a later one has claimed the row. Repeat the call")
+          "The state row of child '%s' was not written, because this activation has ended or a later one has claimed the row. Repeat the call. If it keeps failing, check whether a second cluster with the same name uses this database")
   SupervisedException fenced(String child);
 
   @Message(
