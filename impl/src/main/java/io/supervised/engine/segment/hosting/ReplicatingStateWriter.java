@@ -7,6 +7,7 @@ import io.supervised.engine.child.ledger.BacklogPage;
 import io.supervised.engine.child.state.StateRevisions;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.HolderReader;
@@ -98,11 +99,36 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   /** Returns the record with which the activation starts from a stored entry. */
   private Snapshot openWith(ChildEntry saved) {
     Snapshot record = states.recordFor(request.startId(), saved);
+    if (isOfUnknownPredecessor(saved)) {
+      record = supersede(saved, record);
+    }
     Succession offered = request.succession();
     boolean succeeds = offered != null && offered.predecessor().hasSameContent(record);
     ownRecord = !succeeds && saved.desired().startId().equals(request.startId());
     lastRecord = record;
     return offered != null && succeeds ? offered.successor() : record;
+  }
+
+  /** A returning node can bring the state of an earlier child after the cluster, which never knew that child, has used its name. */
+  private boolean isOfUnknownPredecessor(ChildEntry saved) {
+    UUID writer = saved.desired().startId();
+    return !writer.equals(request.startId())
+        && request.replacedAt() < 0
+        && !isSuccessor()
+        && !LedgerSection.strip(saved.stateOf(writer)).isNone();
+  }
+
+  /**
+   * Has the state of an unknown predecessor reported as discarded, and returns the record to start with. A node that
+   * returns from a partition reports it on seeing a new lineage. A late host does not watch what it has restored.
+   */
+  private Snapshot supersede(ChildEntry predecessor, Snapshot record) {
+    if (!shared.restored.mayBeOutdated(predecessor.decided())) {
+      return record.withLineage(request.token().round());
+    } else if (!opened) {
+      shared.events.stateDiscarded(states.stateKey(request.child()), predecessor);
+    }
+    return record;
   }
 
   /** The last record that the activation has read or written; null before it has read one. */

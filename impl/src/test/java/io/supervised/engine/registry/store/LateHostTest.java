@@ -6,6 +6,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -72,6 +73,33 @@ class LateHostTest implements SupervisorListener {
         .until(() -> read(early, "c-read") == 11 && !discarded.isEmpty());
     assertThat(read(early, "c-conflict")).isEqualTo(101);
     assertThat(discarded).containsExactly(new StateEvent("c-conflict", "counter", 11, 0));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EACH_CALL", "HANDOFF"})
+  void the_state_of_a_child_that_was_created_again_without_it_is_reported(Durability durability) {
+    ClusterSupervisor first = start("early", durability);
+    ClusterSupervisor last = start("late", durability);
+    add(first, "c-terminated", 1);
+    first.restartChild("c-terminated"); // saves the state
+    first.close();
+    add(last, "c-read", 10);
+    add(last, "c-started", 20);
+    add(last, "c-untouched", 30);
+    last.close();
+
+    ClusterSupervisor early = start("early", durability);
+    assertThat(read(early, "c-read")).isZero();
+    early.startChild(ChildSpec.of(StoredCounter.class).named("c-started").build());
+    early.terminateChild("c-terminated");
+    assertThat(read(early, "c-terminated")).isZero();
+    start("late", durability);
+    assertThat(read(early, "c-untouched")).isEqualTo(30);
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(discarded).extracting(StateEvent::state).containsExactlyInAnyOrder(10, 20));
   }
 
   private ClusterSupervisor start(String name, Durability durability) {
