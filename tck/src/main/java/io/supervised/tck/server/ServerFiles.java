@@ -1,9 +1,13 @@
 package io.supervised.tck.server;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.supervised.faults.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
@@ -47,10 +51,12 @@ public final class ServerFiles {
     }
   }
 
-  /** Unpacks an archive once; its scripts can be run. Returns the one folder in it. */
-  public static Path unpacked(Path archive, String name) {
+  /** Unpacks an archive once, even if several test JVMs need it together. Its scripts can be run. Returns the one folder in it. */
+  public static synchronized Path unpacked(Path archive, String name) {
     Path target = work().resolve(name);
-    try {
+    Path lockFile = made(work()).resolve(name + ".lock");
+    try (FileChannel lock = FileChannel.open(lockFile, CREATE, WRITE)) {
+      lock.lock(); // until the channel is closed
       if (!Files.exists(target)) {
         Path part = work().resolve(name + ".part");
         Folders.clear(part);
