@@ -68,11 +68,13 @@ class OtherGridTest {
   private void assertIsToldOnce(String name, List<Path> libraries, String ids) throws IOException {
     try (ServerCluster cluster = new ServerCluster(server, name, libraries)) {
       ServerNode node = cluster.begin("a");
-      Starting.holds(
-          () -> assertThat(node.said().lines().filter(Pattern.compile(ids).asPredicate()))
-              .singleElement()
-              .asString()
-              .contains(OTHER));
+      Starting.holds(() -> {
+        List<String> reports =
+            node.said().lines().filter(Pattern.compile(ids).asPredicate()).toList();
+        assertThat(reports).isNotEmpty().allMatch(line -> line.contains(OTHER));
+        // Some servers repeat the exception of a failed deployment.
+        assertThat(reports).filteredOn(line -> !line.contains("Exception")).hasSizeLessThan(2);
+      });
     }
   }
 }
