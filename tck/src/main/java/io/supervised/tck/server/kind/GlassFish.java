@@ -206,7 +206,7 @@ final class GlassFish implements ApplicationServer {
         "(?s)<config\\s(?:(?!<jms-service|</config>).)*+(?=</config>)",
         "$0" + Matcher.quoteReplacement(JMS));
     text = text.replace(";AUTO_SERVER=TRUE", ""); // H2 would open a port on all interfaces
-    // The default data source of GlassFish needs a Derby server, but that of its timers is embedded.
+    // The default pool of GlassFish needs a Derby server, but that of its timers is embedded.
     text = text.replace("pool-name=\"DerbyPool\"", "pool-name=\"__TimerPool\"");
     text = withAttribute(text, "jms-host", "host", "127.0.0.1");
     return withAttribute(
