@@ -10,9 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * Finds the WARs of an EAR in Payara and GlassFish. An EJB jar counts as a library, because the server finds its persistence units only
- * within the invocation of a session bean, whose identity and transaction rules would then apply to the child.
- * Throws as {@link ServerObject} does.
+ * Finds the WARs of an EAR in Payara, through the internals that it has from GlassFish. In GlassFish 8 itself, this fails, and the node
+ * reports that. An EJB jar counts as a library, because the server finds its persistence units only within the invocation of a session
+ * bean, whose identity and transaction rules would then apply to the child. Throws as {@link ServerObject} does.
  */
 final class GlassFishModules {
 

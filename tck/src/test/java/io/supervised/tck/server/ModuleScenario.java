@@ -56,7 +56,7 @@ record ModuleScenario(ServerCluster cluster, Server server) {
   /** Each application runs alone, so that its children start with it. The second node uses the server's executor. */
   void callEarly(ServerNode first, ServerNode second) throws IOException {
     long ports = Ports.open(cluster.transportPort());
-    if (!server.limits().containsKey(Check.EAR)) {
+    if (!server.limits().containsKey(Check.MODULES)) {
       callEarly(first, cluster.archives().modules(server, false).earWithEarlyCalls());
       callEarly(first, cluster.archives().modules(server, true).earWithEarlyCalls());
     }

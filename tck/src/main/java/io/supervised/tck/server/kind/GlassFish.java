@@ -78,13 +78,19 @@ final class GlassFish implements ApplicationServer {
 
   @Override
   public Map<Check, String> limits() {
-    return Map.of(
+    Map<Check, String> limits = new HashMap<>(Map.of(
         Check.HEALTH,
         Server.NOT_OBSERVED,
         Check.TELEMETRY,
         Server.NOT_OBSERVED,
         Check.DATABASE,
-        Server.NO_DATABASE);
+        Server.NO_DATABASE));
+    if (id.equals("glassfish")) {
+      limits.put(
+          Check.MODULES,
+          "all children of an EAR run in one module (`SUPV07024`); keep the supervised beans in one");
+    }
+    return limits;
   }
 
   @Override
