@@ -1,9 +1,7 @@
 package io.supervised.cdi.memory;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.supervised.ActivationFailedException;
 import io.supervised.ChildContext;
@@ -25,8 +23,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,10 +179,13 @@ class HeapPressureTest {
 
   private static void assertRefusal(ClusterSupervisor node, Consumer<Document> call) {
     Entities<Document> documents = node.entities(Document.class);
-    assertThatThrownBy(() -> forEach(documents, Integer.MAX_VALUE, call))
-        .isInstanceOf(ActivationFailedException.class)
-        .hasMessageContaining("SUPV03330");
-    await().atMost(SOON).until(() -> node.problems().affectedByKind().containsKey("memory-low"));
+    AtomicInteger created = new AtomicInteger();
+    do { // a refusal ends at once if the passivation can still make room
+      assertThatThrownBy(() ->
+              Stream.generate(() -> documents.get(created.getAndIncrement())).forEach(call))
+          .isInstanceOf(ActivationFailedException.class)
+          .hasMessageContaining("SUPV03330");
+    } while (!node.problems().affectedByKind().containsKey("memory-low"));
     assertThat(documents.get(0).size()).isPositive();
   }
 }
