@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short campaign against real processes. */
@@ -23,7 +24,7 @@ class CampaignTest {
 
   private final ByteArrayOutputStream told = new ByteArrayOutputStream();
 
-  @TempDir
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path results;
 
   private CampaignTotals run(String... more) throws IOException, InterruptedException {
