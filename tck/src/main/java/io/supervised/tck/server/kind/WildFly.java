@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** WildFly in one of its standalone configurations. */
 final class WildFly implements ApplicationServer {
@@ -23,6 +25,16 @@ final class WildFly implements ApplicationServer {
 
   /** Where it is managed, above the port of its applications. */
   private static final int MANAGEMENT = 10;
+
+  private static final int JGROUPS = 20;
+
+  /** Replaces the multicast discovery, through which the servers of all tests would form one cluster. */
+  private static final String DISCOVERY = """
+      <protocol type="org.jgroups.protocols.TCPPING">
+        <property name="initial_hosts">${tck.jgroups.hosts:}</property>
+        <property name="port_range">0</property>
+      </protocol>
+      """;
 
   /** As in its own standalone-microprofile.xml, which lacks session beans. */
   private static final String EXTENSIONS = """
@@ -169,6 +181,7 @@ final class WildFly implements ApplicationServer {
         "127.0.0.1",
         "-Djboss.server.base.dir=" + plan.folder(),
         "-Djboss.node.name=" + plan.name(),
+        "-Dtck.jgroups.hosts=" + hostsOfCluster(plan),
         "-Djboss.management.http.port=" + (8080 + MANAGEMENT),
         "-Djboss.socket.binding.port-offset=" + (plan.port() - 8080)));
     command.addAll(plan.options());
@@ -182,12 +195,24 @@ final class WildFly implements ApplicationServer {
         Optional.of(deployments));
   }
 
+  /** A cluster has a thousand ports, and each of its nodes a hundred of them. */
+  private static String hostsOfCluster(NodePlan plan) {
+    int first = plan.port() / 1_000 * 1_000 + JGROUPS;
+    return IntStream.range(0, 10)
+        .mapToObj(node -> "127.0.0.1[" + (first + 100 * node) + "]")
+        .collect(Collectors.joining(","));
+  }
+
   /**
-   * It looks for applications each second, and no port is above 65535 or among those that the system draws from.
+   * It looks for applications each second and uses no multicast. No port is above 65535 or among those that the system draws from.
    */
   private static void configure(Path file) throws IOException {
     String text = Files.readString(file)
         .replace("scan-interval=\"5000\"", "scan-interval=\"1000\"")
+        .replace("stack=\"udp\"", "stack=\"tcp\"")
+        .replace("<socket-protocol type=\"MPING\" socket-binding=\"jgroups-mping\"/>", DISCOVERY)
+        .replace("advertise-socket=\"modcluster\"", "advertise=\"false\"")
+        .replace("port=\"7600\"", "port=\"" + (8080 + JGROUPS) + "\"")
         .replace("port=\"55200\"", "port=\"9200\"")
         .replace("port=\"54200\"", "port=\"9250\"");
     Files.writeString(file, text);
