@@ -43,6 +43,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
 
   private volatile @Nullable Snapshot lastRecord;
   private volatile boolean ownRecord;
+  private volatile boolean unknownPredecessor;
   private volatile boolean opened;
   private volatile boolean hasRow;
   private volatile boolean deleted;
@@ -99,7 +100,8 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   /** Returns the record with which the activation starts from a stored entry. */
   private Snapshot openWith(ChildEntry saved) {
     Snapshot record = states.recordFor(request.startId(), saved);
-    if (isOfUnknownPredecessor(saved)) {
+    unknownPredecessor = isOfUnknownPredecessor(saved);
+    if (unknownPredecessor) {
       record = supersede(saved, record);
     }
     Succession offered = request.succession();
@@ -177,6 +179,11 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   }
 
   @Override
+  public boolean hasUnknownPredecessor() {
+    return unknownPredecessor;
+  }
+
+  @Override
   public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
     if (changed && restoredVersion != null) {
       discardNewerState();
@@ -189,6 +196,16 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
     }
     Version unchangedSince = restoredVersion;
     return decisions.ask(() -> commit(state, stored, unchangedSince), WriteOutcome.LEASE_LOST);
+  }
+
+  /** Writes the last record again with a new version, unless the child has none. Does not block. */
+  void repeatLastWrite() {
+    decisions.execute(() -> {
+      Commit last = lastCommit.get();
+      if (last != null && !last.record().isNone()) {
+        var unused = commit(last.record(), false, restoredVersion);
+      }
+    });
   }
 
   private CompletionStage<WriteOutcome> commit(

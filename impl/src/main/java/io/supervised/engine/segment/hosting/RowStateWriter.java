@@ -27,7 +27,11 @@ final class RowStateWriter extends ReplicatingStateWriter implements Transaction
   @Override
   public RowWrite writeInTransaction(Snapshot state) {
     ChildEntry written = reserveOrFail(state);
-    row.writeInTransaction(written);
+    if (!row.writeInTransaction(written)) {
+      // Only its own writes show the store a second cluster or deleted rows.
+      repeatLastWrite();
+      throw SegmentLog.LOG.fenced(row.child());
+    }
     return reported -> row.isCommitted(
         written, reported, () -> reserveOrFail(Snapshot.NONE).written(), this::storedState);
   }

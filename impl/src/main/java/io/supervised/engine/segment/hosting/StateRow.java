@@ -104,11 +104,10 @@ record StateRow(TransactionalRows rows, String key, String child) {
         .reduce((one, other) -> other.isNewerThan(one) ? other : one);
   }
 
-  void writeInTransaction(ChildEntry state) {
+  /** Returns false if the row is missing or newer. */
+  boolean writeInTransaction(ChildEntry state) {
     try {
-      if (!rows.updateInTransaction(key, EntryCodec.of(state))) {
-        throw SegmentLog.LOG.fenced(child);
-      }
+      return rows.updateInTransaction(key, EntryCodec.of(state));
     } catch (SQLException failed) {
       throw SegmentLog.LOG.rowFailed(child, String.valueOf(failed.getMessage()));
     }

@@ -20,7 +20,9 @@ import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state row that is written in the application's transaction, with a fault at each step. The bean plays the transaction manager. */
 @Tag("nodes")
@@ -64,6 +68,7 @@ class TransactionalStateTest {
   private final AdminOptions admin =
       new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(BackupCluster.TOKEN), false);
   private volatile boolean startsFail;
+  private FailurePolicy policy = FailurePolicy.DEFAULT;
   private ClusterSupervisor owner;
 
   @AfterEach
@@ -137,6 +142,30 @@ class TransactionalStateTest {
 
     assertThat(refused).succeedsWithin(SOON).asString().contains("SUPV01850");
     assertThat(ledger.bookings()).isEqualTo(1);
+    assertThat(ledger.book(Fault.NONE)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_second_cluster_that_has_claimed_the_row_is_reported(boolean refuses) throws SQLException {
+    policy = new FailurePolicy(refuses, policy.timeout());
+    owner = start("a");
+    Ledger ledger = owner.child(Ledger.class, "ledger").proxy();
+    ledger.book(Fault.NONE);
+    try (TestNodes others = new TestNodes("second-cluster")) {
+      Ledger foreign = start(others, "b").child(Ledger.class, "ledger").proxy();
+      assertThat(foreign.book(Fault.NONE)).isEqualTo(2);
+
+      ledger.book(Fault.COMMIT_FAILS);
+
+      assertThat(refused).succeedsWithin(SOON).asString().contains("SUPV01850");
+      await()
+          .atMost(SOON.multipliedBy(2))
+          .untilAsserted(() -> assertThat(owner.problems().all())
+              .extracting(Problem::kind)
+              .contains("store-second-cluster"));
+      assertThat(foreign.book(Fault.NONE)).isEqualTo(3);
+    }
   }
 
   private ClusterSupervisor failOverWhile(Fault fault, Consumer<ClusterSupervisor> failure)
@@ -156,6 +185,10 @@ class TransactionalStateTest {
   }
 
   private ClusterSupervisor start(String name) {
+    return start(nodes, name);
+  }
+
+  private ClusterSupervisor start(TestNodes cluster, String name) {
     ClusterOptions options = nodes.options();
     DataSource enlisting = proxy(
         DataSource.class,
@@ -166,7 +199,13 @@ class TransactionalStateTest {
             "ledger", Ledger.class, InstanceFactory.of(() -> new Ledger(this)))
         .withState(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
             .orElseThrow());
-    return nodes.start(nodes.configuration().in(options.with(store)).with(admin).named(name), bean);
+    return cluster.start(
+        cluster
+            .configuration()
+            .in(cluster.options().with(store.with(policy)))
+            .with(admin)
+            .named(name),
+        bean);
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {

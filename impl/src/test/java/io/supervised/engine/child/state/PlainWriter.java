@@ -45,4 +45,9 @@ public interface PlainWriter extends StateWriter {
   default StateRevisions revisions() {
     return new StateRevisions();
   }
+
+  @Override
+  default boolean hasUnknownPredecessor() {
+    return false;
+  }
 }

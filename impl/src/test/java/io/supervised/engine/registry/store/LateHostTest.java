@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
@@ -18,6 +19,7 @@ import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.StateEvent;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +79,8 @@ class LateHostTest implements SupervisorListener {
 
   @ParameterizedTest
   @EnumSource(names = {"EACH_CALL", "HANDOFF"})
-  void the_state_of_a_child_that_was_created_again_without_it_is_reported(Durability durability) {
+  void the_state_of_a_child_that_was_created_again_without_it_is_reported_once(
+      Durability durability) {
     ClusterSupervisor first = start("early", durability);
     ClusterSupervisor last = start("late", durability);
     add(first, "c-terminated", 1);
@@ -93,13 +96,22 @@ class LateHostTest implements SupervisorListener {
     early.startChild(ChildSpec.of(StoredCounter.class).named("c-started").build());
     early.terminateChild("c-terminated");
     assertThat(read(early, "c-terminated")).isZero();
-    start("late", durability);
+    ClusterSupervisor late = start("late", durability);
     assertThat(read(early, "c-untouched")).isEqualTo(30);
 
     await()
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(discarded).extracting(StateEvent::state).containsExactlyInAnyOrder(10, 20));
+
+    List.of(early, late).forEach(FaultInjection::crash);
+    ClusterSupervisor restarted = start("early", durability);
+    assertThat(read(restarted, "c-read")).isZero();
+    assertThat(read(restarted, "c-started")).isZero();
+    await()
+        .during(Duration.ofSeconds(2)) // the node collects its reports for a second
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(discarded).hasSize(2));
   }
 
   private ClusterSupervisor start(String name, Durability durability) {
