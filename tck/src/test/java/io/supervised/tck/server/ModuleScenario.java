@@ -64,6 +64,17 @@ record ModuleScenario(ServerCluster cluster, Server server) {
     awaitPorts(ports);
   }
 
+  /** For a server that does not reveal the modules of an EAR. */
+  void awaitReportOfHiddenModules(ServerNode node) throws IOException {
+    long ports = Ports.open(cluster.transportPort());
+    try (Deployed application =
+        new Deployed(cluster, node, cluster.archives().modules(server, false).ear())) {
+      application.awaitChildren("start");
+      Starting.holds(() -> assertThat(node.said()).contains("SUPV07024"));
+    }
+    awaitPorts(ports);
+  }
+
   /** The next check counts the open ports. */
   private void awaitPorts(long expected) {
     Starting.holds(() -> assertThat(Ports.open(cluster.transportPort())).isEqualTo(expected));

@@ -27,6 +27,9 @@ class OtherGridTest {
   private static final List<String> ARTIFACTS =
       List.of("infinispan-core", "infinispan-commons", "infinispan-counter-api");
 
+  /** The servers that repeat the exception of a failed deployment in their logs. */
+  private static final Pattern REPEATING = Pattern.compile("glassfish|payara.*");
+
   @Parameter
   @SuppressWarnings("NullAway.Init") // JUnit sets it
   Server server;
@@ -72,8 +75,10 @@ class OtherGridTest {
         List<String> reports =
             node.said().lines().filter(Pattern.compile(ids).asPredicate()).toList();
         assertThat(reports).isNotEmpty().allMatch(line -> line.contains(OTHER));
-        // Some servers repeat the exception of a failed deployment.
-        assertThat(reports).filteredOn(line -> !line.contains("Exception")).hasSizeLessThan(2);
+        assertThat(reports)
+            .filteredOn(
+                line -> !(REPEATING.matcher(server.id()).matches() && line.contains("Exception")))
+            .hasSizeLessThan(2);
       });
     }
   }

@@ -341,6 +341,9 @@ class ServerTest {
   @Tag("restarts")
   void an_ear_has_the_library_in_its_lib_folder() throws IOException {
     assertIsAClusterOfItsOwn("packed", cluster.archives().ear("packed"));
+    if (server.limits().containsKey(Check.MODULES)) {
+      new ModuleScenario(cluster, server).awaitReportOfHiddenModules(a);
+    }
   }
 
   @Test

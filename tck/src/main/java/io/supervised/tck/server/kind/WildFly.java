@@ -215,6 +215,10 @@ final class WildFly implements ApplicationServer {
         .replace("port=\"7600\"", "port=\"" + (8080 + JGROUPS) + "\"")
         .replace("port=\"55200\"", "port=\"9200\"")
         .replace("port=\"54200\"", "port=\"9250\"");
+    if (text.contains("MPING") || text.contains("advertise-socket")) {
+      throw new IOException(
+          file + " still uses multicast. Adapt the replacements to this version of WildFly.");
+    }
     Files.writeString(file, text);
   }
 
