@@ -27,9 +27,9 @@ import java.lang.annotation.Target;
  *
  * <p>Each node that held the older state fires the event a few seconds after it rejoins, or when
  * the child next saves its state. The node that runs the child fires it for a state that a host
- * brings from its directory after the child has started. One state can thus be reported more than
- * once, so an observer must be idempotent. The event is lost if its node stops first. A state that
- * cannot be deserialized is reported in the log instead.
+ * brings from its directory after the child has started, and each later activation repeats it until
+ * the child has saved its own state. An observer must therefore be idempotent. The event can be
+ * lost if its node stops first. A state that cannot be deserialized is reported in the log instead.
  */
 @Qualifier
 @Documented

@@ -48,13 +48,6 @@ public record StateOperations(HostedChild child, StateKeeper keeper) {
     return write;
   }
 
-  /** Overwrites the discarded state of an unknown predecessor, which each further activation would report again. */
-  public void overwriteDiscarded() {
-    if (child.plan().state().hasUnknownPredecessor()) {
-      var unused = save(true);
-    }
-  }
-
   /** Restarts the child if it has only restored its state and the cluster has a newer one by now. May block. */
   public void reloadIfOutdated() {
     if (child.plan().state().hasNewerState()) {

@@ -117,7 +117,6 @@ record ActivationStart(
       child.usedLedger().ifPresent(ledger -> ledger.scheduler().saveSoon());
       // A newer state may have arrived meanwhile.
       child.state().ifPresent(StateOperations::reloadIfOutdated);
-      child.state().ifPresent(StateOperations::overwriteDiscarded);
       host.listener().callable(child);
     }
     return active;

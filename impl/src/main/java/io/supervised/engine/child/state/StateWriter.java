@@ -16,9 +16,6 @@ public interface StateWriter {
   /** Whether {@link #open} has found a record that this child has written, even an empty one, as opposed to an earlier child of its name. */
   boolean hasOwnRecord();
 
-  /** Whether {@link #open} has discarded the state of an earlier child of the name, which this cluster never knew. */
-  boolean hasUnknownPredecessor();
-
   /**
    * Replicates a state without blocking. Writes take effect in the order of the calls. The stage never fails.
    *

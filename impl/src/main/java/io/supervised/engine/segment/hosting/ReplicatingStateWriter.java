@@ -43,7 +43,6 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
 
   private volatile @Nullable Snapshot lastRecord;
   private volatile boolean ownRecord;
-  private volatile boolean unknownPredecessor;
   private volatile boolean opened;
   private volatile boolean hasRow;
   private volatile boolean deleted;
@@ -100,8 +99,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   /** Returns the record with which the activation starts from a stored entry. */
   private Snapshot openWith(ChildEntry saved) {
     Snapshot record = states.recordFor(request.startId(), saved);
-    unknownPredecessor = isOfUnknownPredecessor(saved);
-    if (unknownPredecessor) {
+    if (isOfUnknownPredecessor(saved)) {
       record = supersede(saved, record);
     }
     Succession offered = request.succession();
@@ -123,6 +121,7 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   /**
    * Has the state of an unknown predecessor reported as discarded, and returns the record to start with. A node that
    * returns from a partition reports it on seeing a new lineage. A late host does not watch what it has restored.
+   * The state stays stored until the child writes its own, so that a kill repeats the event instead of losing it.
    */
   private Snapshot supersede(ChildEntry predecessor, Snapshot record) {
     if (!shared.restored.mayBeOutdated(predecessor.decided())) {
@@ -176,11 +175,6 @@ sealed class ReplicatingStateWriter implements StateWriter permits RowStateWrite
   @Override
   public boolean hasOwnRecord() {
     return ownRecord;
-  }
-
-  @Override
-  public boolean hasUnknownPredecessor() {
-    return unknownPredecessor;
   }
 
   @Override

@@ -45,9 +45,4 @@ public interface PlainWriter extends StateWriter {
   default StateRevisions revisions() {
     return new StateRevisions();
   }
-
-  @Override
-  default boolean hasUnknownPredecessor() {
-    return false;
-  }
 }

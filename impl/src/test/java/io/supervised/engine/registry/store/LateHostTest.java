@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
@@ -17,13 +16,17 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.StateEvent;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,8 +82,7 @@ class LateHostTest implements SupervisorListener {
 
   @ParameterizedTest
   @EnumSource(names = {"EACH_CALL", "HANDOFF"})
-  void the_state_of_a_child_that_was_created_again_without_it_is_reported_once(
-      Durability durability) {
+  void the_state_of_a_child_that_was_created_again_without_it_is_reported(Durability durability) {
     ClusterSupervisor first = start("early", durability);
     ClusterSupervisor last = start("late", durability);
     add(first, "c-terminated", 1);
@@ -96,22 +98,45 @@ class LateHostTest implements SupervisorListener {
     early.startChild(ChildSpec.of(StoredCounter.class).named("c-started").build());
     early.terminateChild("c-terminated");
     assertThat(read(early, "c-terminated")).isZero();
-    ClusterSupervisor late = start("late", durability);
+    start("late", durability);
     assertThat(read(early, "c-untouched")).isEqualTo(30);
 
     await()
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(discarded).extracting(StateEvent::state).containsExactlyInAnyOrder(10, 20));
+  }
 
-    List.of(early, late).forEach(FaultInjection::crash);
-    ClusterSupervisor restarted = start("early", durability);
-    assertThat(read(restarted, "c-read")).isZero();
-    assertThat(read(restarted, "c-started")).isZero();
+  /** A kill may precede the observer. The test has many children, because a handoff saves those that move to the late host. */
+  @Test
+  void a_discarded_state_is_reported_again_after_a_kill_unless_the_child_has_saved_its_own()
+      throws IOException {
+    List<String> children =
+        IntStream.range(0, 30).mapToObj(number -> "c-" + number).toList();
+    ClusterSupervisor last = start("late", Durability.EACH_CALL);
+    children.forEach(child -> add(last, child, 10));
+    last.close();
+    ClusterSupervisor early = start("early", Durability.EACH_CALL);
+    children.forEach(child -> assertThat(read(early, child)).isZero());
+    ClusterSupervisor late = start("late", Durability.EACH_CALL);
     await()
-        .during(Duration.ofSeconds(2)) // the node collects its reports for a second
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(discarded).hasSize(2));
+        .untilAsserted(
+            () -> assertThat(discarded).extracting(StateEvent::name).containsAll(children));
+
+    Path leftByKill = Files.createDirectory(disks.resolve("killed"));
+    try (DirectoryStream<Path> journals = Files.newDirectoryStream(disks.resolve("early"))) {
+      for (Path journal : journals) {
+        Files.copy(journal, leftByKill.resolve(journal.getFileName()));
+      }
+    }
+    List.of(early, late).forEach(ClusterSupervisor::close);
+    discarded.clear();
+    start("killed", Durability.EACH_CALL);
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(discarded).extracting(StateEvent::state).containsOnly(10));
   }
 
   private ClusterSupervisor start(String name, Durability durability) {
