@@ -28,7 +28,7 @@ class OtherGridTest {
       List.of("infinispan-core", "infinispan-commons", "infinispan-counter-api");
 
   /** The servers that repeat the exception of a failed deployment in their logs. */
-  private static final Pattern REPEATING = Pattern.compile("glassfish|payara.*");
+  private static final Pattern REPEATING = Pattern.compile("glassfish|liberty|payara.*");
 
   @Parameter
   @SuppressWarnings("NullAway.Init") // JUnit sets it
@@ -63,23 +63,21 @@ class OtherGridTest {
   void two_of_them_are_told_of() throws IOException {
     List<Path> libraries = new ArrayList<>(Archives.libraries());
     libraries.addAll(others);
-    // Quarkus chooses which jar comes first. If that is the other one, the node refuses it.
-    String ids = server.id().equals("quarkus") ? "SUPV00209|SUPV02751" : "SUPV00209";
+    // These servers choose which jar comes first. If that is the other one, the node refuses it.
+    String ids = server.id().matches("liberty|quarkus") ? "SUPV00209|SUPV02751" : "SUPV00209";
     assertIsToldOnce("-two", libraries, ids);
   }
 
   private void assertIsToldOnce(String name, List<Path> libraries, String ids) throws IOException {
     try (ServerCluster cluster = new ServerCluster(server, name, libraries)) {
       ServerNode node = cluster.begin("a");
-      Starting.holds(() -> {
-        List<String> reports =
-            node.said().lines().filter(Pattern.compile(ids).asPredicate()).toList();
-        assertThat(reports).isNotEmpty().allMatch(line -> line.contains(OTHER));
-        assertThat(reports)
-            .filteredOn(
-                line -> !(REPEATING.matcher(server.id()).matches() && line.contains("Exception")))
-            .hasSizeLessThan(2);
-      });
+      Starting.holds(() -> assertThat(node.said()).containsPattern("(SUPV00209|SUPV02751).*\\R"));
+      assertThat(node.said().lines().filter(Pattern.compile(ids).asPredicate()))
+          .isNotEmpty()
+          .allMatch(line -> line.contains(OTHER))
+          .filteredOn(
+              line -> !(REPEATING.matcher(server.id()).matches() && line.contains("Exception")))
+          .hasSizeLessThan(2);
     }
   }
 }
