@@ -73,6 +73,9 @@ class ProtocolSimulationTest {
         // members of the earlier partition asked only the leader, so the others never reported a
         // link
         Plan.of(1000000098L, Family.AVAILABLE).keeping(),
+        // a returning node counted as in sync during its transfer, and won the next partition
+        Plan.of(1000001006L, Family.REGISTRY).keeping(),
+        Plan.of(1000001356L, Family.REGISTRY).keeping(0, 9),
         // the only source of a returning node left, and another partition merged during the
         // transfer
         Plan.of(1000000171L, Family.REGISTRY).keeping(1, 2, 3, 7, 13, 14, 15, 16, 17, 18, 23, 25));

@@ -249,7 +249,24 @@ final class SimulatedDataGrid {
       replica.transfer = transfer;
       world.after(
           delay + slowest + (int) (views * 97 % MAX_TRANSFER_MILLIS),
-          () -> endTransfer(process, transfer));
+          () -> endTransferUnlessStalled(process, transfer));
+    }
+  }
+
+  /** A transfer waits for unreachable sources for as long as the view has them. */
+  private void endTransferUnlessStalled(SimulatedProcess process, Transfer transfer) {
+    if (!transfer.equals(of(process).transfer)) {
+      return;
+    }
+    List<SimulatedProcess> sources =
+        of(process).members.stream().filter(transfer.sources()::contains).toList();
+    if (sources.isEmpty()
+        || sources.stream()
+            .anyMatch(source -> source.isAlive() && world.network.areConnected(process, source))) {
+      endTransfer(process, transfer);
+      report(process);
+    } else {
+      world.after(10, () -> endTransferUnlessStalled(process, transfer));
     }
   }
 
@@ -294,7 +311,7 @@ final class SimulatedDataGrid {
     if (replica.transfer != null && Collections.disjoint(replica.transfer.sources(), group)) {
       endTransfer(process, replica.transfer); // it becomes an owner, because no other one is left
     }
-    process.deliver(new Input.GridChanged(world.placement(List.copyOf(group)), seenBy(process)));
+    report(process);
     for (SimulatedProcess other : group) {
       if (other.isAlive() && world.network.areConnected(process, other)) {
         merge(of(other), replica);
@@ -305,11 +322,16 @@ final class SimulatedDataGrid {
 
   /** The hash has changed, and the members have not. */
   void rehash() {
-    for (SimulatedProcess process : world.living()) {
-      Set<SimulatedProcess> members = of(process).members;
-      process.deliver(
-          new Input.GridChanged(world.placement(List.copyOf(members)), seenBy(process)));
-    }
+    world.living().forEach(this::report);
+  }
+
+  /** As the engine's {@code HashListener}, omits the process itself until its transfer has ended. */
+  private void report(SimulatedProcess process) {
+    Replica replica = of(process);
+    GridView view = replica.transfer == null
+        ? seenBy(process)
+        : seenBy(process).without(process.state().self().data());
+    process.deliver(new Input.GridChanged(world.placement(List.copyOf(replica.members)), view));
   }
 
   /** A returning node receives nothing before the end of its transfer. */
