@@ -110,6 +110,8 @@ class ArchivedChildrenTest {
     assertThat(b.exists("c-3")).isTrue();
 
     FaultInjection.crash(a);
+    // A call that is sent to the dead node has an unknown outcome.
+    await().atMost(SOON).until(() -> b.nodes().size() == 1);
     countTo(2, b);
     awaitPassivation(NAMES, b);
     b.close();
