@@ -109,8 +109,7 @@ class LateHostTest implements SupervisorListener {
 
   /** A kill may precede the observer. The test has many children, because a handoff saves those that move to the late host. */
   @Test
-  void a_discarded_state_is_reported_again_after_a_kill_unless_the_child_has_saved_its_own()
-      throws IOException {
+  void a_discarded_state_is_reported_again_after_a_kill() throws IOException {
     List<String> children =
         IntStream.range(0, 30).mapToObj(number -> "c-" + number).toList();
     ClusterSupervisor last = start("late", Durability.EACH_CALL);
