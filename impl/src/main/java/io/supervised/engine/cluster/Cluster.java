@@ -190,6 +190,13 @@ public final class Cluster {
     return Objects.requireNonNull(importTurns, "replicas not tracked");
   }
 
+  /** Whether this node's part of the registry is at least as recent as those of these nodes. Blocks, and requires {@link #trackReplicas}. */
+  public boolean hasCaughtUpWith(Set<UUID> peers) {
+    return options.distributed()
+        ? replicas.orElseThrow().hasCaughtUpWith(peers)
+        : catchUp.orElseThrow().hasCaughtUpWith(peers);
+  }
+
   /** Empty unless the registry is partitioned. */
   public Optional<ReplicaManager> replicas() {
     return replicas;

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.core.member.GridView;
 import org.infinispan.Cache;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.distribution.ch.ConsistentHash;
@@ -37,17 +36,6 @@ public final class HashListener {
   synchronized void reportTopology() {
     LocalizedCacheTopology topology = GridViews.topologyOf(cache);
     events.gridChanged(
-        new HashPlacement<>(topology.getReadConsistentHash(), factory), viewOf(topology));
-  }
-
-  /**
-   * Omits this node while it receives a replicated registry. It would otherwise count as in sync, and could continue without the nodes
-   * that have the entries. A partitioned registry tracks its in-sync replicas itself.
-   */
-  private GridView viewOf(LocalizedCacheTopology topology) {
-    boolean receiving = cache.getCacheConfiguration().clustering().cacheMode().isReplicated()
-        && !topology.isSegmentReadOwner(0);
-    GridView view = GridViews.of(topology);
-    return receiving ? view.without(GridViews.uuid(cache.getCacheManager().getAddress())) : view;
+        new HashPlacement<>(topology.getReadConsistentHash(), factory), GridViews.of(topology));
   }
 }

@@ -106,6 +106,8 @@ public final class Protocol {
       return AddressExchange.onHostsFound(state, found.addresses());
     } else if (event instanceof Input.GridChanged changed) {
       return RegistryCatchUp.onGridChanged(state, changed.placement(), changed.grid());
+    } else if (event instanceof Input.CopyVerified verified) {
+      return RegistryCatchUp.onCopyVerified(state, verified.epoch());
     } else if (event instanceof Input.GridReached reached) {
       return Step.of(state.with(state.links().inGrid(reached.nodes())));
     } else if (event instanceof Input.SegmentOpened opened) {

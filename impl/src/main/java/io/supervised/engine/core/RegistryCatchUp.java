@@ -1,6 +1,7 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.member.Address;
+import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.member.NodeId;
@@ -11,7 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Determines which members are in sync, which means that they have all acknowledged data. A member is in sync
- * once its data grid contains every live member, and one of them is in sync. It stays in sync, because a write is acknowledged
+ * once its data grid contains every live member, one of them is in sync, and it has verified its copy against theirs. The view
+ * alone proves nothing, because it may be from before an eviction, and precedes the state transfer. The member stays in sync, because a write is acknowledged
  * only when all live members have it. Founders without earlier data are in sync from the start.
  *
  * <p>A member that is not in sync holds no segment and writes nothing, because its stale copy would resurrect terminated
@@ -25,16 +27,27 @@ final class RegistryCatchUp {
     return Leader.assign(updateInSync(state.with(placement).with(grid)));
   }
 
+  /** A later epoch may have other members. The renewal tells the leader at once. */
+  static Step onCopyVerified(State state, Epoch epoch) {
+    if (state.status() != State.MemberStatus.MEMBER || !state.isIn(epoch) || state.isInSync()) {
+      return Step.of(state);
+    }
+    return LeaseKeeper.requestRenewal(updateInSync(state.withCopyVerifiedUpTo(epoch)))
+        .then(Leader::assign);
+  }
+
   /** Marks this node as in sync if it has caught up. */
   static State updateInSync(State state) {
     EpochRecord epoch = state.epoch();
     boolean now = epoch != null
         && !state.isInSync()
-        && (epoch.isInSync(state.id()) || hasCaughtUp(state, epoch));
+        && (epoch.isInSync(state.id())
+            || (state.hasVerifiedCopy() && reachesAllData(state, epoch)));
     return now ? state.markInSync() : state;
   }
 
-  private static boolean hasCaughtUp(State state, EpochRecord epoch) {
+  /** Whether the data grid contains every live member, and no other node has more data than these. */
+  static boolean reachesAllData(State state, EpochRecord epoch) {
     boolean anyInSync = false;
     for (NodeId id : epoch.ids()) {
       if (state.peers().isDead(id)) {

@@ -27,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The complete protocol state of a node. Immutable once published: every change makes a copy. */
@@ -60,6 +62,7 @@ public final class State implements Cloneable {
   private HeldSegments heldSegments = HeldSegments.NONE;
   private Placement placement = Placement.UNKNOWN;
   private GridView grid = GridView.NONE;
+  private Epoch verifiedUpTo = Epoch.NONE;
   private boolean inSync;
   private boolean hasEarlierData;
   private boolean served;
@@ -345,6 +348,27 @@ public final class State implements Cloneable {
     return inSync;
   }
 
+  /** Whether this node is in sync as soon as its part of the registry has been compared with those of the other members. */
+  public boolean awaitsVerification() {
+    return !inSync
+        && status == MemberStatus.MEMBER
+        && epoch != null
+        && RegistryCatchUp.reachesAllData(this, epoch);
+  }
+
+  /** Whether that comparison has succeeded in the present epoch. */
+  boolean hasVerifiedCopy() {
+    return !base().isAfter(verifiedUpTo);
+  }
+
+  /** The other members that are not proved dead. */
+  public Set<UUID> gridAddressesOfLivePeers() {
+    return members().stream()
+        .filter(member -> !member.id().equals(id()) && !peers.isDead(member.id()))
+        .map(Member::data)
+        .collect(Collectors.toSet());
+  }
+
   /**
    * Whether a previous incarnation of this node had acknowledged data. Its part of the data grid still holds that data, so a new
    * cluster must not start empty.
@@ -441,6 +465,10 @@ public final class State implements Cloneable {
   /** This incarnation has opened a segment that it shares with the cluster. */
   State serving() {
     return served ? this : copy(copy -> copy.served = true);
+  }
+
+  State withCopyVerifiedUpTo(Epoch last) {
+    return copy(copy -> copy.verifiedUpTo = last);
   }
 
   State markInSync() {

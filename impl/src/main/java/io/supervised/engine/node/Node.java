@@ -299,7 +299,9 @@ public final class Node {
         .read(RegistryKey.GROUPS, Consistency.AVAILABLE)
         .ifPresent(this::updatePlacementGroups);
     Waits.untilInterrupted(() -> parts.loop.await(
-        state -> parts.placement.isNewest(state.placement()) && state.routes().isPublished(),
+        state -> parts.placement.isNewest(state.placement())
+            && state.routes().isPublished()
+            && !state.awaitsVerification(),
         parts.configuration.ownership().lease()));
   }
 

@@ -369,7 +369,10 @@ public final class NodeWiring {
     lifecycle.reports(hazards::problems);
 
     // what drives the node from its join on
-    this.observers = List.of(grid::onState, knownNodes::update, routeHistory::update);
+    Cluster cluster = connections.cluster();
+    CopyVerifier verifier = new CopyVerifier(loop, cluster::hasCaughtUpWith, lifecycle.blocking);
+    this.observers =
+        List.of(grid::onState, verifier::onState, knownNodes::update, routeHistory::update);
     MembershipEffects members = new MembershipEffects(
         name,
         loop,
@@ -385,7 +388,6 @@ public final class NodeWiring {
         });
     this.effects =
         new EffectPerformer(loop, connections, tieBreaker, segments, timer, gate, events, members);
-    Cluster cluster = connections.cluster();
     this.registryStartup = new RegistryStartup(
         name,
         configuration,

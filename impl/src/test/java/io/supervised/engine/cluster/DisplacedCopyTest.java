@@ -22,7 +22,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.infinispan.context.Flag;
@@ -129,23 +128,6 @@ class DisplacedCopyTest {
     heal(grids);
 
     assertAllHaveTheEntriesOfBothSides();
-  }
-
-  /** The core takes a node in its own view for in sync, and would let it continue alone after the next partition. */
-  @Test
-  void the_node_is_in_its_own_view_only_once_it_has_all_entries() throws Exception {
-    cutOffOneNode(false);
-    List<Boolean> ownsEntries = new CopyOnWriteArrayList<>();
-    returning.onChange = view -> {
-      if (view.members().equals(ids(grids))) {
-        ownsEntries.add(GridViews.topologyOf(returning.cache()).isSegmentReadOwner(0));
-      }
-    };
-
-    heal(grids);
-
-    await().atMost(SOON).until(() -> ownsEntries.contains(true));
-    assertThat(ownsEntries).containsOnly(true);
   }
 
   @Test

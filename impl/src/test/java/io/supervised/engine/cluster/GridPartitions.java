@@ -15,13 +15,16 @@ import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.factories.impl.BasicComponentRegistry;
 import org.infinispan.topology.ClusterTopologyManager;
+import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.protocols.DISCARD;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
+import org.jspecify.annotations.Nullable;
 
 /** Network partitions between test grids, without the wait for a failure detector. */
 public final class GridPartitions {
@@ -52,6 +55,33 @@ public final class GridPartitions {
   /** Discards all messages of a node, whose connections stay open. */
   public static void silence(Cluster node) throws Exception {
     silence(node.grid().channel().raw().getProtocolStack());
+  }
+
+  /** Silences a node and keeps its view, as a pause of its process does. Returns the action that resumes it. */
+  public static Runnable pause(Cluster node) throws Exception {
+    ProtocolStack stack = node.grid().channel().raw().getProtocolStack();
+    Protocol unsuspecting = new Protocol() {
+      @Override
+      public @Nullable Object up(Event event) {
+        return event.getType() == Event.SUSPECT ? null : super.up(event);
+      }
+    };
+    stack.insertProtocol(unsuspecting, ProtocolStack.Position.BELOW, GMS.class);
+    silence(stack);
+    return () -> {
+      stack.removeProtocol(unsuspecting);
+      stack.removeProtocol(DISCARD.class);
+    };
+  }
+
+  /** Waits until a node sees this many owners, and no state transfer. */
+  public static void awaitOwners(Cluster node, int owners) {
+    Cache<?, ?> cache = FieldSupport.EXTRACTION.fieldValue("started", Cache.class, node.grid());
+    await()
+        .atMost(SOON)
+        .until(
+            () -> GridViews.topologyOf(cache),
+            now -> now.getPendingCH() == null && now.getCurrentCH().getMembers().size() == owners);
   }
 
   static void silence(ProtocolStack stack) throws Exception {

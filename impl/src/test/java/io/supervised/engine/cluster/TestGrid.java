@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.infinispan.Cache;
 
@@ -38,7 +37,6 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   public record GridChange(Placement placement, GridView view) {}
 
   public final List<GridChange> changes = new CopyOnWriteArrayList<>();
-  volatile Consumer<GridView> onChange = view -> {};
   private final ServerSocket lifeSocket;
   private final Grid grid;
   private final Cache<String, byte[]> cache;
@@ -162,7 +160,6 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   @Override
   public void gridChanged(Placement placement, GridView grid) {
     changes.add(new GridChange(placement, grid));
-    onChange.accept(grid);
   }
 
   /** Simulates a killed process. */

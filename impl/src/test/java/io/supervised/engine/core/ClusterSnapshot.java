@@ -250,7 +250,7 @@ final class ClusterSnapshot {
     if (event instanceof SegmentClosed closed) {
       open.get(node).remove(closed.segment());
     }
-    Step step = Protocol.step(states[node], new Input(time(), event));
+    Step step = Protocol.step(EmptyRegistry.verify(states[node]), new Input(time(), event));
     states[node] = step.state();
     step.effects().forEach(effect -> perform(node, effect));
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.NetworkConditions;
+import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.message.GrantId;
 import io.supervised.engine.core.message.Input;
@@ -73,6 +74,21 @@ class RegistryCatchUpTest {
     grid(Long.MAX_VALUE, Set.of(IN_SYNC, NEWCOMER));
     pass(500);
     assertThat(leaving.isAlive()).isFalse();
+  }
+
+  @Test
+  void only_a_verification_from_the_present_epoch_counts() {
+    State unverified = process(NEWCOMER).stateNow().withCopyVerifiedUpTo(Epoch.NONE);
+    State inGrid =
+        RegistryCatchUp.updateInSync(unverified.with(process(IN_SYNC).state().grid()));
+    Epoch present = inGrid.base();
+    Epoch earlier = new Epoch(present.round() - 1, present.leader());
+
+    assertThat(inGrid.awaitsVerification()).isTrue();
+    assertThat(RegistryCatchUp.onCopyVerified(inGrid, earlier).state().isInSync())
+        .isFalse();
+    assertThat(RegistryCatchUp.onCopyVerified(inGrid, present).state().isInSync())
+        .isTrue();
   }
 
   private static State holdingEverything(SimulatedProcess process) {

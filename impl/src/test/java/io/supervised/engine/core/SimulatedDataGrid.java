@@ -184,6 +184,7 @@ final class SimulatedDataGrid {
     world.after(20 + world.random.nextInt(20), () -> {
       world.living().forEach(process -> of(process).rejoins.observe(process.state()));
       updateViews();
+      world.living().forEach(this::verifyCopy);
       if (world.random.nextInt(2) == 0) {
         useOnce();
       }
@@ -264,7 +265,6 @@ final class SimulatedDataGrid {
         || sources.stream()
             .anyMatch(source -> source.isAlive() && world.network.areConnected(process, source))) {
       endTransfer(process, transfer);
-      report(process);
     } else {
       world.after(10, () -> endTransferUnlessStalled(process, transfer));
     }
@@ -325,13 +325,24 @@ final class SimulatedDataGrid {
     world.living().forEach(this::report);
   }
 
-  /** As the engine's {@code HashListener}, omits the process itself until its transfer has ended. */
   private void report(SimulatedProcess process) {
-    Replica replica = of(process);
-    GridView view = replica.transfer == null
-        ? seenBy(process)
-        : seenBy(process).without(process.state().self().data());
-    process.deliver(new Input.GridChanged(world.placement(List.copyOf(replica.members)), view));
+    process.deliver(
+        new Input.GridChanged(world.placement(List.copyOf(of(process).members)), seenBy(process)));
+  }
+
+  /** As the engine's {@code CopyVerifier}: the transfer has ended, and all live members answer with the same view. */
+  private void verifyCopy(SimulatedProcess process) {
+    State state = process.state();
+    if (process.isPaused() || !state.awaitsVerification() || of(process).transfer != null) {
+      return;
+    }
+    List<SimulatedProcess> agreeing = world.living().stream()
+        .filter(other -> world.network.areConnected(process, other)
+            && of(other).members.equals(of(process).members))
+        .toList();
+    if (addresses(agreeing).containsAll(state.gridAddressesOfLivePeers())) {
+      process.deliver(new Input.CopyVerified(state.base()));
+    }
   }
 
   /** A returning node receives nothing before the end of its transfer. */

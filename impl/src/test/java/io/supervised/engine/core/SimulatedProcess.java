@@ -378,6 +378,9 @@ final class SimulatedProcess {
     if (world.tracing() && !(event instanceof Input.Tick)) {
       world.trace(this + " < " + event);
     }
+    if (!world.hasRegistry()) {
+      state = EmptyRegistry.verify(state);
+    }
     Time now = time();
     Step step = Protocol.step(state, new Input(now, event));
     if (event instanceof Input.Tick && !Protocol.isTickDue(state.at(now)) && !isIdle(step)) {

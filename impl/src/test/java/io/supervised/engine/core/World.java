@@ -429,4 +429,8 @@ final class World {
     }
     gridChanges();
   }
+
+  boolean hasRegistry() {
+    return registry != null;
+  }
 }

@@ -35,6 +35,16 @@ public final class NodePartition {
     return node.parts.registry;
   }
 
+  /** See {@link GridPartitions#pause}. */
+  public static Runnable pauseGrid(Node node) throws Exception {
+    return GridPartitions.pause(node.parts.connections.cluster());
+  }
+
+  /** See {@link GridPartitions#awaitOwners}. */
+  public static void awaitOwners(Node node, int owners) {
+    GridPartitions.awaitOwners(node.parts.connections.cluster(), owners);
+  }
+
   public void heal() {
     parts.connections.network().silence(false);
     parts.connections.cluster().rejoin(others);

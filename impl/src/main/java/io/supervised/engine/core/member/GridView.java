@@ -1,6 +1,5 @@
 package io.supervised.engine.core.member;
 
-import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 
@@ -24,11 +23,5 @@ public record GridView(long topology, Set<UUID> members) {
    */
   public boolean hasLastedUntil(GridView after) {
     return equals(after);
-  }
-
-  public GridView without(UUID member) {
-    Set<UUID> others = new HashSet<>(members);
-    others.remove(member);
-    return new GridView(topology, others);
   }
 }

@@ -49,6 +49,9 @@ public record Input(Time time, Event event) {
   /** The data grid has changed, and with it the consistent hash. */
   public record GridChanged(Placement placement, GridView grid) implements Event {}
 
+  /** A comparison that began in this epoch has shown that this node's part of the registry is not behind that of any live member. */
+  public record CopyVerified(Epoch epoch) implements Event {}
+
   /** These nodes respond to {@link Effect.ProbeGrid}, by their addresses in the data grid. */
   public record GridReached(Set<UUID> nodes) implements Event {}
 

@@ -42,9 +42,13 @@ public final class WriteRule {
     return state.status() == State.MemberStatus.MEMBER && state.isLeasedFor(0) && state.isInSync();
   }
 
-  /** Whether a {@link ReplicaRound} in this view includes every node that may know the current table, or may acknowledge a write. */
+  /**
+   * Whether a {@link ReplicaRound} in this view includes every node that may know the current table, or may acknowledge a write.
+   * The leader need not be in sync yet, because it may obtain that table only through its own round.
+   */
   public static boolean mayRecordReplicas(State state, GridView view) {
-    return hasAcknowledgedWrites(state) && hasReachedAll(state, view, view);
+    return (hasAcknowledgedWrites(state) || (state.awaitsVerification() && state.isLeasedFor(0)))
+        && hasReachedAll(state, view, view);
   }
 
   private static boolean hasReachedAll(State state, GridView before, GridView after) {

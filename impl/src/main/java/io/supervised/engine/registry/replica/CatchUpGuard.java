@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
@@ -143,23 +144,33 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     } else if (view.members().isEmpty()) {
       return false;
     }
-    long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
-    Map<UUID, Boolean> requests = ReplicaChannel.toAll(now.peers(), true);
-    Collection<Copy> copies = channel
-        .ask(ReplicaRequest.COPY, requests, node -> System.nanoTime() - deadline < 0)
-        .values();
-    boolean confirmed = copies.contains(new Copy(true, view))
-        || (copies.size() == now.peers().size()
-            && copies.stream()
-                .map(Copy::view)
-                .allMatch(other -> other.equals(GridView.NONE)
-                    || (isFirst
-                        ? other.members().containsAll(view.members())
-                        : other.equals(view))));
+    boolean confirmed = isConfirmedBy(
+        now.peers(),
+        view,
+        isFirst ? other -> other.members().containsAll(view.members()) : view::equals);
     if (confirmed) {
       current = now.incarnation();
     }
     return confirmed;
+  }
+
+  /** Whether this node has received all entries in a view that it shares with these nodes. Blocks for up to a second. */
+  public boolean hasCaughtUpWith(Set<UUID> peers) {
+    GridView view = readable.get();
+    return !view.members().isEmpty()
+        && view.members().containsAll(peers)
+        && isConfirmedBy(peers, view, view::equals);
+  }
+
+  private boolean isConfirmedBy(Collection<UUID> peers, GridView view, Predicate<GridView> agrees) {
+    long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
+    Map<UUID, Boolean> requests = ReplicaChannel.toAll(peers, true);
+    Collection<Copy> copies = channel
+        .ask(ReplicaRequest.COPY, requests, node -> System.nanoTime() - deadline < 0)
+        .values();
+    return copies.contains(new Copy(true, view))
+        || (copies.size() == peers.size()
+            && copies.stream().map(Copy::view).allMatch(agrees.or(GridView.NONE::equals)));
   }
 
   @Override

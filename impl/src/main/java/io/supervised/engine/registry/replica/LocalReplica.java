@@ -24,6 +24,9 @@ final class LocalReplica implements PartitionedCache.Observer {
   /** Reported while the cache changes its topology or stops. It matches no round. */
   private static final GridView UNSTABLE = new GridView(-2, Set.of());
 
+  /** Asks for a report without a promise. It is below the ballot of every round. */
+  static final long NO_BALLOT = 0;
+
   private static final Duration HANDOFF_IDLE_TIMEOUT = Duration.ofSeconds(5);
 
   private final ReplicaContext context;
@@ -77,7 +80,9 @@ final class LocalReplica implements PartitionedCache.Observer {
 
   synchronized Report prepare(long ballot) {
     boolean highest = ballot > state.promised();
-    state = state.promising(ballot, context.self().id());
+    if (ballot != NO_BALLOT) {
+      state = state.promising(ballot, context.self().id());
+    }
     leavers
         .values()
         .removeIf(lastSeen -> System.nanoTime() - lastSeen > HANDOFF_IDLE_TIMEOUT.toNanos());

@@ -18,6 +18,7 @@ import java.util.UUID;
 public final class ReplicaManager implements FrameChannel.Receiver {
 
   private static final Duration FOUNDERS_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(1);
   private static final long POLL_MILLIS = 100;
 
   private final ReplicaContext context;
@@ -120,6 +121,22 @@ public final class ReplicaManager implements FrameChannel.Receiver {
   public void start() {
     guard.onJoined();
     coordinator.start();
+  }
+
+  /**
+   * Whether none of these nodes has a later table than this one. An earlier table may list replicas that have missed writes since. Blocks
+   * for up to a second.
+   */
+  public boolean hasCaughtUpWith(Set<UUID> peers) {
+    long deadline = System.nanoTime() + REPLY_TIMEOUT.toNanos();
+    var reports = channel.ask(
+        ReplicaRequest.PREPARE,
+        ReplicaChannel.toAll(peers, LocalReplica.NO_BALLOT),
+        node -> System.nanoTime() - deadline < 0);
+    long recorded = local.state().recorded().ballot();
+    return reports.size() == peers.size()
+        && reports.values().stream()
+            .allMatch(report -> report.state().recorded().ballot() <= recorded);
   }
 
   /** Called when this node has become the leader. Never blocks. */

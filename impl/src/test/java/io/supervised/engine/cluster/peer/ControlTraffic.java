@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.core.EmptyRegistry;
 import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
@@ -177,7 +178,7 @@ final class ControlTraffic {
 
   private void post(NodeId node, Input.Event event) {
     inFlight.add(() -> nodes.computeIfPresent(node, (id, state) -> {
-      Step step = Protocol.step(state, new Input(time(), event));
+      Step step = Protocol.step(EmptyRegistry.verify(state), new Input(time(), event));
       step.effects().forEach(effect -> perform(node, effect));
       return step.state();
     }));

@@ -92,6 +92,19 @@ class CatchUpGuardTest {
     assertThatThrownBy(reader::read).hasMessageContaining("SUPV02402");
   }
 
+  @Test
+  void a_node_has_caught_up_only_after_its_transfer_and_in_the_view_of_the_others() {
+    Set<UUID> peers = Set.of(peer.address);
+    peer.sees(merged);
+    for (GridView behind : List.of(stale, resolving, GridView.NONE)) {
+      reader.sees(behind);
+      assertThat(reader.guard.hasCaughtUpWith(peers)).as("in %s", behind).isFalse();
+    }
+
+    reader.sees(merged);
+    assertThat(reader.guard.hasCaughtUpWith(peers)).isTrue();
+  }
+
   private final class Node {
 
     final UUID address = UUID.randomUUID();
