@@ -169,6 +169,7 @@ class ApplicationGridTest {
     ClusterSupervisor a = start("a", grids.get(0));
     ApplicationGrid lone = new ApplicationGrid("acme", PORT + 2, List.of(PORT + 2));
     grids.add(lone);
+    lone.stock(); // starts the manager, so that the short timeout does not have to cover that
     ClusterOptions options = nodes.options();
     ClusterOptions shortTimeout = new ClusterOptions(
         options.name(), options.discovery(), options.segments(), false, Duration.ofSeconds(12));
