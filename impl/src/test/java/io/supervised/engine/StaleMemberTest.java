@@ -17,10 +17,12 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.launcher.TimeFactor;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +51,7 @@ class StaleMemberTest {
   /** Bit n is set while node n reaches the tie-breaker. */
   private volatile int reaching = 0b11;
 
+  private boolean stored;
   private ClusterSupervisor current;
   private ClusterSupervisor returning;
 
@@ -72,8 +75,10 @@ class StaleMemberTest {
             .within(LEASE)
             .call(counter -> counter.add(0)))
         .isInstanceOf(NotExecutedException.class);
+    assertThat(problems()).contains("SUPV07908", ports.get(0).toString());
     second.heal();
     awaitBalance();
+    assertThat(problems()).doesNotContain("SUPV07908");
     assertCountersAdvanceTo(3, returning);
   }
 
@@ -88,6 +93,22 @@ class StaleMemberTest {
     var unused = letReturningNodeWin();
 
     assertCountersAdvanceTo(4, returning);
+    assertThat(problems()).doesNotContain("SUPV07908");
+  }
+
+  @ParameterizedTest(name = "partitioned: {0}")
+  @ValueSource(booleans = {false, true})
+  void it_reads_the_missed_writes_from_the_store_if_the_other_node_dies(boolean partitioned)
+      throws Exception {
+    stored = true;
+    Runnable resumeGrid = readmitWithOutdatedGrid(partitioned);
+
+    reaching = 0b10;
+    FaultInjection.crash(current);
+    resumeGrid.run();
+    await().atMost(SOON).until(() -> returning.hasQuorum() && returning.nodes().size() == 1);
+
+    assertCountersAdvanceTo(3, returning);
   }
 
   /** As after a pause, the data grid of the node has not noticed the eviction. Returns the action that resumes it. */
@@ -117,6 +138,10 @@ class StaleMemberTest {
     return partition;
   }
 
+  private String problems() {
+    return returning.problems().toString();
+  }
+
   private void awaitBalance() {
     await()
         .atMost(SOON)
@@ -135,11 +160,14 @@ class StaleMemberTest {
         64,
         partitioned,
         START);
+    if (stored) {
+      options = options.with(Store.in(database::source, options.name(), 64, Clock.systemUTC()));
+    }
     JdbcTieBreaker arbiter = new JdbcTieBreaker(() -> source(number), options.name(), SOON);
     return nodes.start(
         TestNodes.configuration(options)
-            .with(new OwnershipOptions(
-                LEASE, OptionalInt.empty(), false, false, Optional.of(arbiter)))
+            .with(
+                new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.of(arbiter)))
             .named("node-" + number),
         StoredCounter.bean(Durability.EACH_CALL));
   }

@@ -4,9 +4,11 @@ import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.GridView;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.member.Placement;
 import io.supervised.engine.core.state.SegmentRoutes;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -70,6 +72,34 @@ final class RegistryCatchUp {
   private static boolean holdsSegment(State state, NodeId member) {
     SegmentRoutes routes = state.routes();
     return routes.versionIn(state.base()) > 0 && routes.holders().contains(member);
+  }
+
+  /**
+   * Whether a previous member is absent, and all live ones have been evicted too. A member that has stayed has every write, and a new process
+   * has read the store.
+   *
+   * @param previous the members when this node was last in sync
+   */
+  static boolean hasOutlivedWriters(State state, List<Member> previous) {
+    List<Member> live = state.members().stream()
+        .filter(member -> !state.peers().isDead(member.id()))
+        .toList();
+    return live.size() < previous.size()
+        && live.stream()
+            .allMatch(
+                member -> previous.stream().anyMatch(before -> member.id().succeeds(before.id())));
+  }
+
+  static List<Address> awaitedGhosts(State state, EpochRecord epoch) {
+    if (epoch.ids().stream()
+        .anyMatch(id -> isInSync(state, epoch, id) || holdsSegment(state, id))) {
+      return List.of();
+    }
+    return epoch.ghosts().entrySet().stream()
+        .filter(ghost -> !MembershipWatcher.isGone(state, ghost.getKey(), ghost.getValue()))
+        .map(Map.Entry::getValue)
+        .distinct()
+        .toList();
   }
 
   /** Whether no node remains that could have more data than the members. */

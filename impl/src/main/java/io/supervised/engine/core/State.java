@@ -1,5 +1,6 @@
 package io.supervised.engine.core;
 
+import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.ClusterHosts;
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
@@ -64,6 +65,8 @@ public final class State implements Cloneable {
   private GridView grid = GridView.NONE;
   private Epoch verifiedUpTo = Epoch.NONE;
   private boolean inSync;
+  private List<Member> previousMembers = List.of();
+  private boolean mayLackWrites;
   private boolean hasEarlierData;
   private boolean served;
   private long storedRound;
@@ -361,6 +364,16 @@ public final class State implements Cloneable {
     return !base().isAfter(verifiedUpTo);
   }
 
+  /** Whether this node counts as in sync only because the nodes that may have continued without it are gone. */
+  public boolean mayLackWrites() {
+    return mayLackWrites;
+  }
+
+  /** The addresses of the evicted nodes that the members wait for, because none of the members is in sync. */
+  public List<Address> awaitedGhosts() {
+    return inSync || epoch == null ? List.of() : RegistryCatchUp.awaitedGhosts(this, epoch);
+  }
+
   /** The other members that are not proved dead. */
   public Set<UUID> gridAddressesOfLivePeers() {
     return members().stream()
@@ -472,7 +485,10 @@ public final class State implements Cloneable {
   }
 
   State markInSync() {
-    return copy(copy -> copy.inSync = true);
+    return copy(copy -> {
+      copy.inSync = true;
+      copy.mayLackWrites = RegistryCatchUp.hasOutlivedWriters(this, previousMembers);
+    });
   }
 
   State with(Assignment changed) {
@@ -548,6 +564,7 @@ public final class State implements Cloneable {
     fresh.links = LinkReports.NONE.inGrid(links.grid());
     fresh.announced = announced;
     fresh.draining = draining;
+    fresh.previousMembers = inSync ? announced : previousMembers;
     fresh.hasEarlierData = inSync || hasEarlierData;
     return fresh;
   }

@@ -366,13 +366,19 @@ public final class NodeWiring {
     GridObserver grid =
         new GridObserver(loop::stateNow, registry, placement, segments.maintenance());
     lifecycle.reportsOne(grid::problem);
+    StaleCopyReporter staleCopy = new StaleCopyReporter();
+    lifecycle.reportsOne(staleCopy::problem);
     lifecycle.reports(hazards::problems);
 
     // what drives the node from its join on
     Cluster cluster = connections.cluster();
     CopyVerifier verifier = new CopyVerifier(loop, cluster::hasCaughtUpWith, lifecycle.blocking);
-    this.observers =
-        List.of(grid::onState, verifier::onState, knownNodes::update, routeHistory::update);
+    this.observers = List.of(
+        grid::onState,
+        verifier::onState,
+        staleCopy::onState,
+        knownNodes::update,
+        routeHistory::update);
     MembershipEffects members = new MembershipEffects(
         name,
         loop,

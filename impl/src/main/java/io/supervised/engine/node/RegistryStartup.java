@@ -17,6 +17,7 @@ import io.supervised.engine.node.recovery.RejoinGuard;
 import io.supervised.engine.node.recovery.RestartMarks;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
+import io.supervised.engine.node.recovery.SurvivorReload;
 import io.supervised.engine.node.recovery.TableReload;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.ChildRegistry;
@@ -29,6 +30,7 @@ import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -124,6 +126,8 @@ record RegistryStartup(
 
   private RejoinGuard guardRejoins(ReplicaGuard replicas, Supplier<ImportTarget> map) {
     Store table = configuration.cluster().store().filter(Store::isShared).orElse(null);
+    Executor threads =
+        task -> DaemonThreads.create(task, "supervised-" + nodeName + "-rejoin").start();
     RejoinGuard guard = new RejoinGuard(
         replicas,
         loop::state,
@@ -131,7 +135,10 @@ record RegistryStartup(
         table == null
             ? connections.proof()::requireNoSoleCopy
             : archiving -> new TableReload(table, map.get(), replicas).run(),
-        task -> DaemonThreads.create(task, "supervised-" + nodeName + "-rejoin").start());
+        Optional.ofNullable(table)
+            .map(shared -> new SurvivorReload(
+                () -> new TableReload(shared, map.get(), replicas).run(), threads)),
+        threads);
     lifecycle.everyBlocking(RejoinGuard.INTERVAL, guard::review);
     lifecycle.reportsOne(guard::problem);
     return guard;

@@ -4,6 +4,7 @@ import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -157,4 +158,18 @@ public interface DatabaseLog extends BasicLogger {
       id = 7116,
       value = "%d rows of the store could not be written to the data grid. The node retries")
   IllegalStateException rowsNotReplicated(int rows);
+
+  @Message(
+      id = 7117,
+      value =
+          "This node reads its store again, because the nodes that may have continued without it are gone. Repeat the call later")
+  String stillReloading();
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 7118,
+      value =
+          "The nodes that may have continued without this node are gone, and it has failed to read their changes from the store."
+              + " It continues with its own copy. Check the states that changed while it was away")
+  void notReloaded(@Cause Throwable cause);
 }

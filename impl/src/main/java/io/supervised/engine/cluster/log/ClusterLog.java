@@ -187,6 +187,13 @@ public interface ClusterLog extends BasicLogger {
               + " If this persists, check the log of its coordinator and the network between the nodes")
   String merging();
 
+  @Message(
+      id = 7908,
+      value =
+          "The nodes at %s were evicted before the members had caught up with them, so no child runs."
+              + " Restore the connection to them, or start them again. Without a store, a restart loses the changes that only they have")
+  String dataOnEvictedNodes(List<NodePorts> nodes);
+
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noCallChannel(String reason, @Cause Throwable cause);
 

@@ -46,6 +46,7 @@ public final class RejoinGuard implements ReplicaGuard {
   private final Supplier<State> state;
   private final Predicate<Member> archives;
   private final Completion completion;
+  private final Optional<SurvivorReload> reload;
   private final Executor executor;
 
   /** The last incarnation for which the data grid was complete. The start has ensured that for the first one. */
@@ -60,17 +61,20 @@ public final class RejoinGuard implements ReplicaGuard {
    * Wraps the guard of the replicas.
    *
    * @param archives whether a member reads the archive, and so may drop children
+   * @param reload present with a shared store
    */
   public RejoinGuard(
       ReplicaGuard replicas,
       Supplier<State> state,
       Predicate<Member> archives,
       Completion completion,
+      Optional<SurvivorReload> reload,
       Executor executor) {
     this.replicas = replicas;
     this.state = state;
     this.archives = archives;
     this.completion = completion;
+    this.reload = reload;
     this.executor = executor;
     this.complete = state.get().self().id();
   }
@@ -118,6 +122,10 @@ public final class RejoinGuard implements ReplicaGuard {
   }
 
   private void awaitCompletion() {
+    State now = state.get();
+    if (now.mayLackWrites()) {
+      reload.ifPresent(stored -> stored.await(now.id()));
+    }
     if (isComplete()) {
       return;
     }
