@@ -54,6 +54,26 @@ class HostListAdmissionTest {
       String present, String candidate, boolean admitted) {
     List<Member> members =
         Stream.of(present.split(" ")).map(HostListAdmissionTest::member).toList();
+
+    assertThat(NextEpoch.canJoin(stateOfFirst(members), member(candidate), members))
+        .isEqualTo(admitted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"b:abcd, 1, true", "b:abcd, 2, false", "b:abc, 2, true"})
+  void a_delayed_request_of_a_replaced_process_begins_no_list_change(
+      String written, long answeringProcess, boolean admitted) {
+    List<Member> members = List.of(member("a:abc"), member("c:abc"));
+    Member candidate = member(written);
+    NodeId answering = new NodeId(new UUID(answeringProcess, 'b'));
+    State state = MembershipWatcher.onConnected(
+            stateOfFirst(members), candidate.address(), answering)
+        .state();
+
+    assertThat(NextEpoch.canJoin(state, candidate, members)).isEqualTo(admitted);
+  }
+
+  private static State stateOfFirst(List<Member> members) {
     HostList list = HostList.heldBy(members.get(0)).orElseThrow();
     ProtocolConfig setup = new ProtocolConfig(
         World.TIMING,
@@ -62,9 +82,7 @@ class HostListAdmissionTest {
         false,
         false,
         MoveLimits.of(1, 0, 0));
-    State state = new State(setup, members.get(0), new Time(0, 0));
-
-    assertThat(NextEpoch.canJoin(state, member(candidate), members)).isEqualTo(admitted);
+    return new State(setup, members.get(0), new Time(0, 0));
   }
 
   private static Member member(String written) {
