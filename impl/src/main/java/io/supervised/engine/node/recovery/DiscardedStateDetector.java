@@ -11,6 +11,7 @@ import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
+import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.EntryVersions;
@@ -218,18 +219,28 @@ public final class DiscardedStateDetector {
   }
 
   private void fireLost() {
-    List<String> children = new ArrayList<>();
+    Map<String, byte[]> due;
     synchronized (lost) {
-      lost.forEach((key, frame) -> EntryCodec.read(key, frame).ifPresent(entry -> {
-        if (entry.desired() instanceof DesiredState.SavedState kept
-            && !kept.state().isNone()
-            && !RegistryKey.isInternal(key)) {
-          children.add(fire(key, kept.state()));
-        }
-      }));
+      due = new HashMap<>(lost);
       lost.clear();
     }
+    List<String> children = new ArrayList<>();
+    due.forEach((key, frame) -> EntryCodec.read(key, frame).ifPresent(entry -> {
+      if (entry.desired() instanceof DesiredState.SavedState kept
+          && !kept.state().isNone()
+          && !DeletionMark.isEmptied(kept)
+          && !RegistryKey.isInternal(key)
+          && !wasPurgedByMembers(key, frame)) {
+        children.add(fire(key, kept.state()));
+      }
+    }));
     log(children);
+  }
+
+  /** A member that has remained since a state was written has had it, so only a purge can have removed it. */
+  private boolean wasPurgedByMembers(String key, byte[] state) {
+    return grid.oldestAdmission().orElse(Long.MAX_VALUE) <= EntryCodec.round(state)
+        && mayBePurged(key, state);
   }
 
   /** Returns the name of the child. */

@@ -9,10 +9,13 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.StateEvent;
@@ -21,6 +24,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -41,6 +45,8 @@ class LateHostTest implements SupervisorListener {
 
   private final TestNodes nodes = new TestNodes("late-host-test");
   private final List<StateEvent> discarded = new CopyOnWriteArrayList<>();
+
+  private SupervisionOptions supervision = SupervisionOptions.defaults();
 
   @AfterEach
   void stop_all() {
@@ -107,6 +113,36 @@ class LateHostTest implements SupervisorListener {
             assertThat(discarded).extracting(StateEvent::state).containsExactlyInAnyOrder(10, 20));
   }
 
+  @Test
+  void the_state_of_a_child_that_a_running_cluster_has_purged_is_not_reported() {
+    supervision = supervision.withRememberEnded(Duration.ofSeconds(1));
+    ClusterSupervisor unknown = start("unknown", Durability.HANDOFF);
+    add(unknown, "c-lost", 20);
+    unknown.close();
+    ClusterSupervisor staying = start("staying", Durability.HANDOFF);
+    ClusterSupervisor returning = start("returning", Durability.HANDOFF);
+    List<String> children =
+        IntStream.range(0, 10).mapToObj(number -> "c-" + number).toList();
+    children.forEach(child -> add(staying, child, 10));
+    children.forEach(staying::restartChild); // saves the state
+    returning.close();
+    children.forEach(staying::terminateChild);
+    await()
+        .atMost(SOON)
+        .until(() ->
+            RegistryInspector.names(DeliveryControl.node(staying).orElseThrow()).isEmpty());
+    children.forEach(child -> assertThat(add(staying, child, 1)).isOne());
+    assertThat(read(staying, "c-lost")).isZero();
+
+    start("returning", Durability.HANDOFF);
+    start("unknown", Durability.HANDOFF);
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(discarded).extracting(StateEvent::state).contains(20));
+    assertThat(discarded).extracting(StateEvent::state).containsOnly(20);
+  }
+
   /** A kill may precede the observer. The test has many children, because a handoff saves those that move to the late host. */
   @Test
   void a_discarded_state_is_reported_again_after_a_kill() throws IOException {
@@ -142,6 +178,13 @@ class LateHostTest implements SupervisorListener {
     ClusterOptions options = nodes.options();
     Store store =
         Store.in(disks.resolve(name), options.name(), options.segments(), false, Clock.systemUTC());
-    return nodes.start(name, options.with(store), this, StoredCounter.bean(durability));
+    ClusterSupervisor node = new ClusterSupervisor(
+        TestNodes.configuration(options.with(store)).with(supervision).named(name),
+        List.of(StoredCounter.bean(durability)),
+        this,
+        getClass().getClassLoader());
+    nodes.register(node);
+    node.start();
+    return node;
   }
 }
