@@ -18,6 +18,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.launcher.TimeFactor;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +46,7 @@ class StaleMemberTest {
   private static final List<String> COUNTERS =
       IntStream.range(0, 8).mapToObj(number -> "c-" + number).toList();
 
+  private final LogCapture log = new LogCapture();
   private final List<NodePorts> ports = FreeEndpoints.draw(2);
   private final TestNodes nodes = new TestNodes("stale-member-test");
   private final TestDatabase database = new TestDatabase();
@@ -51,6 +54,7 @@ class StaleMemberTest {
   /** Bit n is set while node n reaches the tie-breaker. */
   private volatile int reaching = 0b11;
 
+  private volatile boolean storeIsDown;
   private boolean stored;
   private ClusterSupervisor current;
   private ClusterSupervisor returning;
@@ -59,6 +63,7 @@ class StaleMemberTest {
   void close() throws SQLException {
     nodes.close();
     database.close();
+    log.close();
   }
 
   @ParameterizedTest(name = "partitioned: {0}")
@@ -101,14 +106,29 @@ class StaleMemberTest {
   void it_reads_the_missed_writes_from_the_store_if_the_other_node_dies(boolean partitioned)
       throws Exception {
     stored = true;
-    Runnable resumeGrid = readmitWithOutdatedGrid(partitioned);
+    outliveOtherNode(readmitWithOutdatedGrid(partitioned));
 
+    assertCountersAdvanceTo(3, returning);
+    assertThat(log.with("SUPV07121")).hasSize(1);
+  }
+
+  @Test
+  void it_reports_that_it_continues_with_its_own_copy_if_the_store_is_unreadable_too()
+      throws Exception {
+    stored = true;
+    Runnable resumeGrid = readmitWithOutdatedGrid(false);
+    storeIsDown = true;
+    outliveOtherNode(resumeGrid);
+
+    assertCountersAdvanceTo(2, returning);
+    assertThat(log.with("SUPV07118")).hasSize(1);
+  }
+
+  private void outliveOtherNode(Runnable resumeGrid) {
     reaching = 0b10;
     FaultInjection.crash(current);
     resumeGrid.run();
     await().atMost(SOON).until(() -> returning.hasQuorum() && returning.nodes().size() == 1);
-
-    assertCountersAdvanceTo(3, returning);
   }
 
   /** As after a pause, the data grid of the node has not noticed the eviction. Returns the action that resumes it. */
@@ -161,7 +181,7 @@ class StaleMemberTest {
         partitioned,
         START);
     if (stored) {
-      options = options.with(Store.in(database::source, options.name(), 64, Clock.systemUTC()));
+      options = options.with(Store.in(this::storeSource, options.name(), 64, Clock.systemUTC()));
     }
     JdbcTieBreaker arbiter = new JdbcTieBreaker(() -> source(number), options.name(), SOON);
     return nodes.start(
@@ -170,6 +190,13 @@ class StaleMemberTest {
                 new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.of(arbiter)))
             .named("node-" + number),
         StoredCounter.bean(Durability.EACH_CALL));
+  }
+
+  private DataSource storeSource() {
+    if (storeIsDown) {
+      throw new IllegalStateException("the store is unreachable");
+    }
+    return database.source();
   }
 
   private DataSource source(int number) {

@@ -75,19 +75,19 @@ final class RegistryCatchUp {
   }
 
   /**
-   * Whether a previous member is absent, and all live ones have been evicted too. A member that has stayed has every write, and a new process
-   * has read the store.
+   * Whether the process of a previous member is absent, and none of them has stayed. A member that has stayed has every write, whereas a process
+   * that this node has not known may have been evicted too.
    *
    * @param previous the members when this node was last in sync
    */
   static boolean hasOutlivedWriters(State state, List<Member> previous) {
-    List<Member> live = state.members().stream()
-        .filter(member -> !state.peers().isDead(member.id()))
+    List<NodeId> live = state.members().stream()
+        .map(Member::id)
+        .filter(id -> !state.peers().isDead(id))
         .toList();
-    return live.size() < previous.size()
-        && live.stream()
-            .allMatch(
-                member -> previous.stream().anyMatch(before -> member.id().succeeds(before.id())));
+    return previous.stream().map(Member::id).noneMatch(live::contains)
+        && previous.stream()
+            .anyMatch(before -> live.stream().noneMatch(id -> id.succeeds(before.id())));
   }
 
   static List<Address> awaitedGhosts(State state, EpochRecord epoch) {

@@ -372,7 +372,8 @@ public final class NodeWiring {
 
     // what drives the node from its join on
     Cluster cluster = connections.cluster();
-    CopyVerifier verifier = new CopyVerifier(loop, cluster::hasCaughtUpWith, lifecycle.blocking);
+    CopyVerifier verifier =
+        new CopyVerifier(loop::state, loop::post, cluster::hasCaughtUpWith, lifecycle.blocking);
     this.observers = List.of(
         grid::onState,
         verifier::onState,

@@ -17,7 +17,6 @@ import io.supervised.engine.node.recovery.RejoinGuard;
 import io.supervised.engine.node.recovery.RestartMarks;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
-import io.supervised.engine.node.recovery.SurvivorReload;
 import io.supervised.engine.node.recovery.TableReload;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.ChildRegistry;
@@ -136,8 +135,7 @@ record RegistryStartup(
             ? connections.proof()::requireNoSoleCopy
             : archiving -> new TableReload(table, map.get(), replicas).run(),
         Optional.ofNullable(table)
-            .map(shared -> new SurvivorReload(
-                () -> new TableReload(shared, map.get(), replicas).run(), threads)),
+            .map(shared -> () -> new TableReload(shared, map.get(), replicas).runIfReadable()),
         threads);
     lifecycle.everyBlocking(RejoinGuard.INTERVAL, guard::review);
     lifecycle.reportsOne(guard::problem);

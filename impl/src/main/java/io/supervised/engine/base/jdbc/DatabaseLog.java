@@ -172,4 +172,18 @@ public interface DatabaseLog extends BasicLogger {
           "The nodes that may have continued without this node are gone, and it has failed to read their changes from the store."
               + " It continues with its own copy. Check the states that changed while it was away")
   void notReloaded(@Cause Throwable cause);
+
+  @Message(
+      id = 7119,
+      value =
+          "The nodes that may have continued without this node are gone, and it has not yet added their stored changes to the data grid."
+              + " It starts no child, and retries. If this lasts, restart the node. Cause: %s")
+  String reloadIncomplete(String cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 7121,
+      value =
+          "This node has compared its copy with the %d rows of its store, because the nodes that may have continued without it are gone")
+  void reloaded(int rows);
 }

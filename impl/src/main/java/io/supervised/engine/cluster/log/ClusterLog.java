@@ -191,8 +191,16 @@ public interface ClusterLog extends BasicLogger {
       id = 7908,
       value =
           "The nodes at %s were evicted before the members had caught up with them, so no child runs."
-              + " Restore the connection to them, or start them again. Without a store, a restart loses the changes that only they have")
+              + " Restore the connection to them, or start them again. Without a database store, a restart can lose the changes that only they have")
   String dataOnEvictedNodes(List<NodePorts> nodes);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7909,
+      value =
+          "This node has not caught up with the other members for %d s, and runs no child until then."
+              + " Unless a large state transfer is in progress, check the connections of the data grid, or restart this node")
+  void notCaughtUp(long seconds);
 
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noCallChannel(String reason, @Cause Throwable cause);

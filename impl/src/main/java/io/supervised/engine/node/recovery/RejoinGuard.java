@@ -21,12 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the registry of a node that does not read the archive. While such a node is evicted, the other members may drop passivated children
- * from the data grid, and it would start them empty after it has rejoined. It therefore decides nothing until the data grid is complete again.
- * Thread-safe.
+ * Guards the registry of a node that does not read the archive. Such a node decides nothing after an eviction until the data grid is complete
+ * again. The other members may have dropped passivated children, which it would start empty. If they have died, their last writes are only
+ * in a shared store, and it would overwrite them. Thread-safe.
  */
 public final class RejoinGuard implements ReplicaGuard {
 
@@ -42,11 +43,16 @@ public final class RejoinGuard implements ReplicaGuard {
     void run(List<Member> archiving) throws Exception;
   }
 
+  /** Work that may block, and that the guard repeats after an exception. */
+  public interface Repair {
+    void run() throws Exception;
+  }
+
   private final ReplicaGuard replicas;
   private final Supplier<State> state;
   private final Predicate<Member> archives;
   private final Completion completion;
-  private final Optional<SurvivorReload> reload;
+  private final Optional<Repair> reload;
   private final Executor executor;
 
   /** The last incarnation for which the data grid was complete. The start has ensured that for the first one. */
@@ -54,21 +60,29 @@ public final class RejoinGuard implements ReplicaGuard {
 
   private volatile Optional<Problem> problem = Optional.empty();
 
-  /** Present from the moment at which a new incarnation has met a member that archives, even if that member leaves. */
+  /** The last incarnation that has reloaded the store. */
+  private volatile NodeId reloaded = NodeId.NONE;
+
+  /** Whether a reload has begun and not succeeded. It then remains due in later incarnations. */
+  private volatile boolean reloading;
+
+  /** Whether a new incarnation has met a member that archives, even if that member has left since. */
+  private boolean mayLackChildren; // guarded by this
+
   private @Nullable CompletableFuture<Void> attempt; // guarded by this
 
   /**
    * Wraps the guard of the replicas.
    *
    * @param archives whether a member reads the archive, and so may drop children
-   * @param reload present with a shared store
+   * @param reload adds the newer rows of a shared store to the data grid; empty without such a store
    */
   public RejoinGuard(
       ReplicaGuard replicas,
       Supplier<State> state,
       Predicate<Member> archives,
       Completion completion,
-      Optional<SurvivorReload> reload,
+      Optional<Repair> reload,
       Executor executor) {
     this.replicas = replicas;
     this.state = state;
@@ -79,53 +93,69 @@ public final class RejoinGuard implements ReplicaGuard {
     this.complete = state.get().self().id();
   }
 
-  /** Begins or repeats the completion if it is due, since a node that holds no segment reads nothing. To be called periodically. Never blocks. */
+  /** Begins or repeats a repair that is due, since a node that holds no segment reads nothing. To be called periodically. Never blocks. */
   public void review() {
     var unused = attemptIfDue(true);
   }
 
-  /** The reason for which the completion has failed, until it succeeds. */
+  /** The reason for which a repair has failed, until it succeeds. */
   public Optional<Problem> problem() {
     return problem;
   }
 
   private synchronized @Nullable CompletableFuture<Void> attemptIfDue(boolean repeatFailed) {
     State now = state.get();
-    NodeId incarnation = now.self().id();
-    if (incarnation.equals(complete)) {
-      attempt = null;
-    } else if (now.hasQuorum() && isOver(attempt, repeatFailed)) {
-      List<Member> archiving = now.members().stream().filter(archives).toList();
-      if (archiving.isEmpty() && attempt == null) {
-        complete = incarnation;
-      } else {
-        attempt = CompletableFuture.runAsync(() -> complete(incarnation, archiving), executor);
-      }
+    if (now.hasQuorum() && isOver(attempt, repeatFailed)) {
+      attempt = begin(now);
     }
     return attempt;
+  }
+
+  /** Returns null if nothing is due. */
+  private synchronized @Nullable CompletableFuture<Void> begin(State now) {
+    List<Member> archiving = now.members().stream().filter(archives).toList();
+    mayLackChildren = !now.id().equals(complete) && (mayLackChildren || !archiving.isEmpty());
+    if (mayLackChildren) {
+      return repair("store-mixed", DatabaseLog.LOG::childrenMissing, () -> {
+        completion.run(archiving);
+        complete = now.id();
+      });
+    }
+    complete = now.id();
+    if (!mustReload(now)) {
+      return null;
+    }
+    reloading = true;
+    return repair("state-unavailable", DatabaseLog.LOG::reloadIncomplete, () -> {
+      reload.orElseThrow().run();
+      reloaded = now.id();
+      reloading = false;
+    });
+  }
+
+  private boolean mustReload(State now) {
+    return reloading || (now.mayLackWrites() && reload.isPresent() && !now.id().equals(reloaded));
   }
 
   private boolean isOver(@Nullable CompletableFuture<Void> last, boolean evenIfFailed) {
     return last == null || (last.isDone() && (evenIfFailed || problem.isEmpty()));
   }
 
-  private void complete(NodeId incarnation, List<Member> archiving) {
-    try {
-      completion.run(archiving);
-      complete = incarnation;
-      problem = Optional.empty();
-    } catch (Exception failed) {
-      String message = DatabaseLog.LOG.childrenMissing(String.valueOf(failed.getMessage()));
-      problem = Optional.of(Problems.following(
-          problem.orElse(null), "store-mixed", message, 1, DatabaseLog.LOG::error));
-    }
+  private CompletableFuture<Void> repair(String kind, UnaryOperator<String> describe, Repair work) {
+    Runnable reporting = () -> {
+      try {
+        work.run();
+        problem = Optional.empty();
+      } catch (Exception | Error failed) {
+        String message = describe.apply(String.valueOf(failed.getMessage()));
+        problem = Optional.of(
+            Problems.following(problem.orElse(null), kind, message, 1, DatabaseLog.LOG::error));
+      }
+    };
+    return CompletableFuture.runAsync(reporting, executor);
   }
 
   private void awaitCompletion() {
-    State now = state.get();
-    if (now.mayLackWrites()) {
-      reload.ifPresent(stored -> stored.await(now.id()));
-    }
     if (isComplete()) {
       return;
     }
@@ -140,13 +170,16 @@ public final class RejoinGuard implements ReplicaGuard {
       Thread.currentThread().interrupt();
     }
     if (!isComplete()) {
-      throw new StateUnavailableException(
-          problem.map(Problem::message).orElseGet(DatabaseLog.LOG::stillRejoining));
+      throw new StateUnavailableException(problem
+          .map(Problem::message)
+          .orElseGet(
+              reloading ? DatabaseLog.LOG::stillReloading : DatabaseLog.LOG::stillRejoining));
     }
   }
 
   private boolean isComplete() {
-    return state.get().self().id().equals(complete);
+    State now = state.get();
+    return now.id().equals(complete) && !mustReload(now);
   }
 
   @Override

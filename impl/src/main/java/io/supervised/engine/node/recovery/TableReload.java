@@ -14,7 +14,29 @@ public record TableReload(Store store, ImportTarget map, ReplicaGuard replicas) 
 
   /** Blocks, and throws unless the data grid has all rows afterwards. */
   public void run() throws Exception {
-    Map<String, byte[]> rows = store.read(key -> true);
+    add(store.read(key -> true));
+  }
+
+  /**
+   * As {@link #run}, but only logs a table that it cannot read, because children must run without the database too under {@code
+   * supervised.store.on-failure=continue}. It leaves lost segments to their own recovery, so that they do not block the others.
+   */
+  public void runIfReadable() throws InterruptedException {
+    Map<String, byte[]> rows;
+    try {
+      rows = store.read(key -> !replicas.isLost(key));
+    } catch (InterruptedException stop) {
+      throw stop;
+    } catch (Exception unreadable) {
+      DatabaseLog.LOG.notReloaded(unreadable);
+      return;
+    }
+    int count = rows.size();
+    add(rows);
+    DatabaseLog.LOG.reloaded(count);
+  }
+
+  private void add(Map<String, byte[]> rows) throws InterruptedException {
     try {
       EntryBatches.forEach(rows::forEach, this::addMissing);
     } finally {
