@@ -2,6 +2,7 @@ package io.supervised.cdi.transaction;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.CallCycleException;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Units of work neither starve nor wait for themselves. No deadline ends a wait here. */
 @Tag("nodes")
@@ -595,5 +597,57 @@ class UnitProgressTest {
       cell(left).calls();
       assertThat(cell(left).receipt("first")).isNotEqualTo(first);
     });
+  }
+
+  @Test
+  void an_exception_of_an_attempt_that_has_lost_its_locks_does_not_reach_the_caller() {
+    AtomicInteger attempts = new AtomicInteger();
+
+    units.run(() -> {
+      int ofRight = cell(right).calls();
+      if (attempts.incrementAndGet() == 1) {
+        assertAllSucceed(() -> {
+          node.restartChild("cell/" + right);
+          units.run(() -> Stream.of(right, left).forEach(id -> cell(id).touch()));
+        });
+      }
+      if (cell(left).calls() != ofRight) {
+        throw new IllegalStateException("the cells differ, although one unit changes both");
+      }
+    });
+
+    assertThat(attempts).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "method",
+        "creating method",
+        "coordinator",
+        "participant",
+        "coordinator within a participant"
+      })
+  void an_exception_of_an_attempt_that_has_its_locks_ends_the_unit(String thrower) {
+    AtomicInteger attempts = new AtomicInteger();
+    String first = thrower.equals("creating method") ? idOn("b") : right;
+    Runnable refusal = () -> {
+      throw new IllegalStateException("refused");
+    };
+
+    assertThatThrownBy(() -> units.run(() -> {
+          assertThat(attempts.incrementAndGet()).isOne();
+          cell(first).touch();
+          cell(left).touch();
+          switch (thrower) {
+            case "coordinator" -> cell(first).run(code(refusal));
+            case "participant" -> cell(left).run(code(refusal));
+            case "coordinator within a participant" ->
+              cell(left).run(code(() -> cell(first).run(code(refusal))));
+            default -> refusal.run();
+          }
+        }))
+        .hasMessage("refused");
+    assertCalls(0, 0);
   }
 }

@@ -13,6 +13,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * makes the decision.
  */
 public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
+
+  /** A coordinator that is silent for longer is probably failing over, or stopping and waiting for the unit's locks. */
+  private static final long ANSWER_MILLIS = 1_000;
 
   /** Returns or throws what the body does. */
   public @Nullable Object run(Callable<@Nullable Object> body) throws Exception {
@@ -43,12 +50,10 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     Object result;
     Verdict verdict;
     try {
-      result = invoke(scope, body);
-      scope.seal(node);
+      result = prepare(scope, body);
       verdict = decide(scope.id(), scope.entities());
       if (verdict == Verdict.ABORTED) {
-        throw UnitConflictException.interrupted(
-            "its coordinator '" + scope.id().coordinator() + "' has ended it");
+        throw endedByCoordinator(scope);
       }
     } catch (Exception | Error failed) {
       node.countAbort(failed);
@@ -68,6 +73,41 @@ public record BeanUnit(NodeUnits node, Class<?> bean, Method method) {
     scope.releaseClaims();
     node.countCommit();
     return result;
+  }
+
+  /** An attempt that has lost its locks may have seen only a part of another unit, so its exception is no outcome. */
+  private @Nullable Object prepare(UnitScope scope, Callable<@Nullable Object> body)
+      throws Exception {
+    try {
+      Object result = invoke(scope, body);
+      scope.seal(node);
+      return result;
+    } catch (Exception thrown) {
+      throw mayHaveLostLocks(scope) ? endedByCoordinator(scope) : thrown;
+    }
+  }
+
+  /** A failed call and the deadline release the coordinator themselves, so its answer would then prove nothing. Blocks. */
+  private boolean mayHaveLostLocks(UnitScope scope) {
+    if (!scope.isOpen() || scope.isOverdue() || scope.entities().size() < 2) {
+      return false;
+    }
+    Future<Verdict> answer = node.send(
+            scope.id().coordinator(), new UnitRequest(Kind.ASK, scope.id()))
+        .toCompletableFuture();
+    try {
+      return Waits.get(answer, ANSWER_MILLIS, TimeUnit.MILLISECONDS) == Verdict.ABORTED;
+    } catch (ExecutionException | TimeoutException unanswered) {
+      return true;
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private static UnitConflictException endedByCoordinator(UnitScope scope) {
+    return UnitConflictException.interrupted(
+        "its coordinator '" + scope.id().coordinator() + "' has ended it");
   }
 
   private @Nullable Object invoke(UnitScope scope, Callable<@Nullable Object> body)

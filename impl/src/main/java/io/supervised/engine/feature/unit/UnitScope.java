@@ -526,7 +526,7 @@ public final class UnitScope {
     return failedForGood;
   }
 
-  private boolean isOverdue() {
+  boolean isOverdue() {
     return TaskClock.current().nanoTime() - deadline >= 0;
   }
 
