@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CombinationTest {
 
   /** They have every set-up, feature and disturbance. */
-  static final String FIXED_SEEDS = "2-5,7,206,349,1251,2650,14808,830409";
+  static final String FIXED_SEEDS = "2-5,7,206,349,1251,2650,14808,830409,920095";
 
   private static final String SEEDS = System.getProperty("combination.seeds", FIXED_SEEDS);
   private static final Duration LONG_RUN =

@@ -132,7 +132,7 @@ final class CallOutbox {
     NodeId to = requireNonNull(host);
     CallId id = new CallId(stream, number);
     sent.put(number, call);
-    call.markSent(to, id);
+    call.markSent(shared.local.cluster().self(), to, id);
     boolean expectMore = sent.size() > 1 || shared.outboxes.size() > 1;
     if (!shared.streams.send(to, id, call, sent.firstKey() > lastDetached, expectMore)) {
       sent.remove(number);
@@ -309,18 +309,40 @@ final class CallOutbox {
     calls.forEach(call -> call.complete(shared.local.outcomes().nodeLost(call, node)));
   }
 
-  /** Ends the calls whose deadline has expired. */
+  /** Ends the calls whose deadline has expired, and those that a broken stream may await in vain. */
   void expire(long now) {
     List<Runnable> completions = new ArrayList<>();
     synchronized (this) {
       NodeId at = host;
       expire(waiting, now, call -> shared.local.outcomes().timedOut(call, null), completions);
-      if (expire(sent, now, call -> shared.local.outcomes().timedOut(call, at), completions)) {
+      boolean abandoned = broken && abandonCallsFromBeforeEviction(completions);
+      if (expire(sent, now, call -> shared.local.outcomes().timedOut(call, at), completions)
+          || abandoned) {
         advanceStream();
       }
       retireIfEmpty();
     }
     completions.forEach(Runnable::run);
+  }
+
+  /**
+   * A host drops the frames of an evicted incarnation, so such a call could keep the later ones from their child until its deadline. Returns
+   * whether there was one.
+   */
+  private boolean abandonCallsFromBeforeEviction(List<Runnable> completions) {
+    NodeId self = shared.local.cluster().self();
+    return sent.entrySet().removeIf(entry -> {
+      PendingCall call = entry.getValue();
+      NodeId sender = requireNonNull(call.transmission()).sender();
+      if (sender.equals(self) || sender.equals(host)) {
+        return false;
+      } else if (call.prepareRepeat()) {
+        requeue(entry.getKey(), call);
+      } else {
+        completions.add(() -> call.complete(shared.local.outcomes().nodeLost(call, sender)));
+      }
+      return true;
+    });
   }
 
   private boolean expire(

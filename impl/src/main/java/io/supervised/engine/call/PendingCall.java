@@ -61,8 +61,8 @@ final class PendingCall implements Admission.Outgoing {
   /** Whether its unit of work is repeated if the call is refused as deadlocked. */
   volatile boolean givesWay;
 
-  /** The host to which a call was sent, and the id that it was sent with. */
-  record Transmission(NodeId host, CallId id) {}
+  /** The incarnation of this node that has sent a call, the host that it went to, and the id that it was sent with. */
+  record Transmission(NodeId sender, NodeId host, CallId id) {}
 
   /**
    * Creates a call.
@@ -215,8 +215,8 @@ final class PendingCall implements Admission.Outgoing {
     return callerThread;
   }
 
-  void markSent(NodeId host, CallId id) {
-    transmission = new Transmission(host, id);
+  void markSent(NodeId sender, NodeId host, CallId id) {
+    transmission = new Transmission(sender, host, id);
   }
 
   /** Marks the call as unsent, so that it is sent again. */

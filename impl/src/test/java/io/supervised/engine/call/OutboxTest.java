@@ -1,7 +1,9 @@
 package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.wire.ByteBudget;
 import io.supervised.engine.base.wire.FrameChannel;
@@ -143,6 +145,52 @@ class OutboxTest {
     assertThat(stuck.outcome()).isDone();
     assertThat(next.outcome()).isNotDone();
     assertThat(transport.takeSent()).containsExactly("next");
+  }
+
+  @Test
+  void a_call_from_before_the_eviction_of_its_sender_does_not_delay_a_refused_one() {
+    PendingCall lost = addBeforeEviction(call("lost"));
+    refuseNextCall();
+
+    assertThat(transport.takeSent()).containsExactly("next");
+    assertThatThrownBy(() -> lost.outcome().join().get())
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("SUPV00177");
+  }
+
+  @Test
+  void a_call_from_before_the_eviction_of_its_sender_gets_its_reply_while_it_delays_no_other()
+      throws Throwable {
+    PendingCall slow = addBeforeEviction(call("slow"));
+
+    outbox.sweep();
+    streams.answered(transport.last(), call -> () -> "done");
+
+    assertThat(slow.outcome().join().get()).isEqualTo("done");
+  }
+
+  @Test
+  void a_refused_call_stays_behind_an_unanswered_one_of_the_present_incarnation() {
+    PendingCall slow = call("slow");
+    outbox.add(slow);
+    refuseNextCall();
+
+    assertThat(transport.takeSent()).isEmpty();
+    assertThat(slow.outcome()).isNotDone();
+  }
+
+  private PendingCall addBeforeEviction(PendingCall call) {
+    outbox.add(call);
+    call.markSent(new NodeId(new UUID(1, 1)), HOST, transport.last());
+    return call;
+  }
+
+  private void refuseNextCall() {
+    outbox.add(call("next"));
+    refuse(transport.last());
+    transport.takeSent();
+    outbox.sweep();
+    transport.passTime();
   }
 
   private CallStreams connect() {
