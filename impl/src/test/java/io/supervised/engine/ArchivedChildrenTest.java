@@ -35,6 +35,7 @@ import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
@@ -53,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.Pattern;
@@ -373,6 +375,28 @@ class ArchivedChildrenTest {
     NAMES.forEach(name -> assertThat(StoredCounter.read(b, name))
         .as(name)
         .isEqualTo(remaining.contains(name) ? 2 : 0));
+  }
+
+  @Test
+  @Tag("gate")
+  void a_purge_removes_an_archived_state_that_its_holder_has_failed_to_empty() {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    ChildRegistry registry = new ArchiveProbe(a).registry();
+    Version last = registry.locate("c-0").entry().orElseThrow().written();
+    Version next = new Version(last.grant(), last.sequence() + 1);
+    registry.put(
+        "c-0", new ChildEntry(new DesiredState.Ended(UUID.randomUUID(), true), next, next, null));
+    await().atMost(SOON).until(() -> registry.read("c-0", Consistency.IN_SYNC).isPresent());
+
+    assertThat(a.terminateChild("c-0")).as("lets the holder find the tombstone").isFalse();
+
+    await().atMost(SOON).untilAsserted(() -> {
+      assertThat(registry.read("c-0", Consistency.ACKNOWLEDGED)).isEmpty();
+      assertThat(registry.readState("c-0", Consistency.ACKNOWLEDGED)).isEmpty();
+    });
+    assertThat(NAMES.subList(1, NAMES.size())).allMatch(name -> StoredCounter.read(a, name) == 1);
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
@@ -49,6 +50,7 @@ public final class CacheMap implements ImportTarget {
   private final Optional<Store> store;
   private final Optional<EvictingContainer> evicting;
   private final DirectWrites direct;
+  private final Predicate<String> isRepaired;
   private final BatchedWrites batched;
   private final RemoteReader remote;
   private final ContainerReplica replica;
@@ -57,10 +59,15 @@ public final class CacheMap implements ImportTarget {
    * Creates the map.
    *
    * @param replicated whether every member has every entry
+   * @param isRepaired whether no node will write an older copy of a key back to its owners
    */
   CacheMap(
-      Cache<String, byte[]> cache, boolean replicated, Optional<Store> store, DirectWrites direct) {
-
+      Cache<String, byte[]> cache,
+      boolean replicated,
+      Optional<Store> store,
+      DirectWrites direct,
+      Predicate<String> isRepaired) {
+    this.isRepaired = isRepaired;
     this.store = store;
     this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
@@ -114,21 +121,22 @@ public final class CacheMap implements ImportTarget {
 
   @Override
   public CompletionStage<Boolean> remove(String key, byte[] expected) {
-    if (!direct.covers(key)) {
+    if (!mayRemove(key)) {
+      return CompletableFuture.failedStage(new IllegalStateException("the data grid is busy"));
+    } else if (!direct.covers(key)) {
       return cache.removeAsync(key, expected);
     }
-    CompletableFuture<Boolean> removed = new CompletableFuture<>();
-    Runnable removal = () -> direct.remove(key, expected, removed::complete);
     // The row first: only a name that is left in the data grid is purged again.
-    store
+    return store
         .filter(Store::isShared)
-        .ifPresentOrElse(shared -> shared.remove(key, expected).thenRun(removal), removal);
-    return removed;
+        .map(shared -> shared.remove(key, expected))
+        .orElse(CompletableFuture.completedStage(null))
+        .thenCompose(rowRemoved -> direct.remove(key, expected));
   }
 
   @Override
   public boolean mayRemove(String key) {
-    return !direct.covers(key) || direct.isStable();
+    return isRepaired.test(key) && (!direct.covers(key) || direct.isStable());
   }
 
   @Override
@@ -141,9 +149,7 @@ public final class CacheMap implements ImportTarget {
     if (!direct.covers(key)) {
       return cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_STORE).removeAsync(key, expected);
     }
-    CompletableFuture<Boolean> removed = new CompletableFuture<>();
-    direct.tryRemove(key, expected, removed::complete);
-    return removed;
+    return direct.remove(key, expected).exceptionally(unconfirmed -> false);
   }
 
   @Override

@@ -248,7 +248,12 @@ public final class Cluster {
   private ImportTarget startCache(ClusterEvents events, DirectWrites direct, Executor senders) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    CacheMap map = new CacheMap(cache, !options.distributed(), options.store(), direct);
+    CacheMap map = new CacheMap(
+        cache,
+        !options.distributed(),
+        options.store(),
+        direct,
+        key -> replicas.map(tracked -> tracked.isInSync(key)).orElse(true));
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).forwardTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRowsListener(cache, map, store));

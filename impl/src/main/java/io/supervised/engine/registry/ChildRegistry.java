@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -179,18 +180,18 @@ public final class ChildRegistry implements AutoCloseable {
   /**
    * Removes names that a horizon hides, with their states. May block briefly. An entry that cannot be removed stays hidden.
    *
-   * @return the keys that it has skipped, because the data grid is busy
+   * @return a stage that completes normally, with the keys whose purge must be repeated, for example because the data grid is busy
    */
-  public List<String> purge(List<String> keys, TombstoneHorizon horizon)
+  public CompletionStage<List<String>> purge(List<String> keys, TombstoneHorizon horizon)
       throws InterruptedException {
     ReplicatedMap replicated = map;
     if (replicated == null) {
-      return List.of();
+      return CompletableFuture.completedStage(List.of());
     }
-    List<String> skipped = new EntryPurger(replicated, horizon).remove(keys);
+    CompletionStage<List<String>> rest = new EntryPurger(replicated, archive, horizon).remove(keys);
     archive.ifPresent(
         reader -> reader.purge(keys.stream().filter(RegistryKey::isPage).toList(), horizon));
-    return skipped;
+    return rest;
   }
 
   /** Those of some keys under which the data grid or the archive has a write that a horizon hides. One query reads all rows. */

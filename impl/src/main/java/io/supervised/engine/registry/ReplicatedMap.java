@@ -33,17 +33,17 @@ public interface ReplicatedMap {
   /**
    * Removes an entry, unless a newer one has replaced it.
    *
-   * @return whether the entry was removed, once the members have applied the removal
+   * @return whether the entry was removed, once the members have applied the removal; fails if some may still have it, or unless {@link #mayRemove}
    */
   CompletionStage<Boolean> remove(String key, byte[] expected);
 
-  /** False while a {@link #remove} of a key would have to wait for the data grid to rebalance. */
+  /** False while a rebalance or a repair of the replicas could bring a removed key back. */
   boolean mayRemove(String key);
 
   /** The store's table, if it may have entries that this map lacks. No other method reads it. */
   Optional<EntryArchive> archive();
 
-  /** As {@link #remove}, but the {@link #archive} keeps its row, and it fails instead of waiting. */
+  /** As {@link #remove}, but the {@link #archive} keeps its row, and an unconfirmed removal completes with false. */
   CompletionStage<Boolean> forget(String key, byte[] expected);
 
   byte @Nullable [] get(String key);

@@ -61,20 +61,16 @@ class DirectWritesOnGridTest {
     byte[] ended = EntryCodec.of(TestEntries.ended(1, 1));
     byte[] started = EntryCodec.of(TestEntries.started(2, 2));
     CompletableFuture<Boolean> written = new CompletableFuture<>();
-    CompletableFuture<Boolean> removedLate = new CompletableFuture<>();
-    CompletableFuture<Boolean> removed = new CompletableFuture<>();
 
     assertThat(holder.write("order", started, written::complete)).isTrue();
     assertThat(written).succeedsWithin(SOON).isEqualTo(true);
     grids.get(1).cache().put("order", ended);
-    holder.remove("order", ended, removedLate::complete);
 
-    assertThat(removedLate).succeedsWithin(SOON).isEqualTo(false);
+    assertThat(holder.remove("order", ended)).succeedsWithin(SOON).isEqualTo(false);
     assertThat(grids)
         .allSatisfy(
             grid -> assertThat(TestGrid.map(grid.cache()).getLocal("order")).isEqualTo(started));
-    holder.remove("order", started, removed::complete);
-    assertThat(removed).succeedsWithin(SOON).isEqualTo(true);
+    assertThat(holder.remove("order", started)).succeedsWithin(SOON).isEqualTo(true);
     assertThat(grids)
         .allSatisfy(
             grid -> assertThat(TestGrid.map(grid.cache()).getLocal("order")).isNull());

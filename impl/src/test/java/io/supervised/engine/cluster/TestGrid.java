@@ -115,7 +115,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
 
   public static CacheMap map(Cache<String, byte[]> cache) {
     boolean replicated = !cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
-    return new CacheMap(cache, replicated, Optional.empty(), refusedWrites());
+    return new CacheMap(cache, replicated, Optional.empty(), refusedWrites(), key -> true);
   }
 
   /** Direct writes that never start. */

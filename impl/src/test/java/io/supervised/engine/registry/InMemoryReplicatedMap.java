@@ -94,7 +94,7 @@ public final class InMemoryReplicatedMap implements HeapMap {
   @Override
   public CompletionStage<Boolean> remove(String key, byte[] expected) {
     if (unremovable.contains(key)) {
-      return new CompletableFuture<>();
+      return CompletableFuture.failedFuture(new IllegalStateException("not now"));
     }
     boolean removed = Arrays.equals(entries.get(key), expected);
     if (removed) {

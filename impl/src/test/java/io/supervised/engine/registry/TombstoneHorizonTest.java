@@ -8,6 +8,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.thread.Waits;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +57,7 @@ class TombstoneHorizonTest {
     put("new", started(2, 8));
     put(RegistryKey.stateOf("new"), savedState(1, 1));
     registry.open(map, map.targets(), new RecordingWriteListener());
-    registry.purge(List.of("old", "new", "unknown"), horizon);
+    assertThat(purge("old", "new", "unknown")).isEmpty();
     assertThat(map.entries).containsOnlyKeys("new", RegistryKey.stateOf("new"));
   }
 
@@ -65,7 +66,7 @@ class TombstoneHorizonTest {
     put("old", started(1, 7));
     put(RegistryKey.stateOf("old"), DeletionMark.of(UUID.randomUUID(), written(3, 1)));
     registry.open(map, map.targets(), new RecordingWriteListener());
-    registry.purge(List.of("old"), horizon);
+    assertThat(purge("old")).isEmpty();
     assertThat(map.entries).isEmpty();
   }
 
@@ -75,9 +76,68 @@ class TombstoneHorizonTest {
     put(RegistryKey.stateOf("old"), DeletionMark.of(UUID.randomUUID(), written(1, 2)));
     registry.open(map, map.targets(), new RecordingWriteListener());
     map.unremovable.add(RegistryKey.stateOf("old"));
-    registry.purge(List.of("old"), horizon);
+    assertThat(purge("old")).containsExactly("old");
     map.unremovable.clear();
-    registry.purge(List.of("old"), horizon);
+    assertThat(purge("old")).isEmpty();
     assertThat(map.entries).isEmpty();
+  }
+
+  @Test
+  void a_repeated_purge_removes_a_state_that_a_repair_has_brought_back() throws Exception {
+    ChildEntry mark = DeletionMark.of(UUID.randomUUID(), written(1, 2));
+    put("old", started(1, 7));
+    put(RegistryKey.stateOf("old"), mark);
+    registry.open(map, map.targets(), new RecordingWriteListener());
+    map.unremovable.add("old");
+    assertThat(purge("old")).containsExactly("old");
+
+    put(RegistryKey.stateOf("old"), mark);
+    map.unremovable.clear();
+
+    assertThat(purge("old")).isEmpty();
+    assertThat(map.entries).isEmpty();
+  }
+
+  @Test
+  void an_entry_stays_until_a_state_that_was_written_during_the_purge_is_gone() throws Exception {
+    put("old", started(1, 7));
+    put(RegistryKey.stateOf("old"), DeletionMark.of(UUID.randomUUID(), written(1, 2)));
+    registry.open(map, map.targets(), new RecordingWriteListener());
+    map.afterNextRead =
+        () -> put(RegistryKey.stateOf("old"), DeletionMark.of(UUID.randomUUID(), written(1, 3)));
+
+    assertThat(purge("old")).containsExactly("old");
+    assertThat(purge("old")).isEmpty();
+    assertThat(map.entries).isEmpty();
+  }
+
+  @Test
+  void a_state_that_has_outlasted_its_entry_is_purged_under_its_own_key() throws Exception {
+    String stateKey = RegistryKey.stateOf("old");
+    put("old", started(1, 7));
+    map.entries.put(stateKey, TestEntries.state(1, 2, new byte[] {5}));
+    registry.open(map, map.targets(), new RecordingWriteListener());
+    map.unremovable.add(stateKey);
+    assertThat(purge("old")).containsExactly(stateKey);
+
+    map.unremovable.clear();
+
+    assertThat(purge(stateKey)).isEmpty();
+    assertThat(map.entries).isEmpty();
+  }
+
+  @Test
+  void a_repeated_purge_keeps_a_child_that_has_taken_the_name_meanwhile() throws Exception {
+    String stateKey = RegistryKey.stateOf("old");
+    put("old", started(2, 8));
+    put(stateKey, savedState(2, 1));
+    registry.open(map, map.targets(), new RecordingWriteListener());
+
+    assertThat(purge("old", stateKey)).isEmpty();
+    assertThat(map.entries).containsOnlyKeys("old", stateKey);
+  }
+
+  private List<String> purge(String... keys) throws InterruptedException {
+    return Waits.join(registry.purge(List.of(keys), horizon));
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.state.HeldSegments;
@@ -75,15 +76,18 @@ public final class PurgedStateSweep {
     for (String name : suspects) {
       TombstoneHorizon horizon = horizons.get(lookup.homeOf().applyAsInt(name));
       if (lookup.registry().read(name, Consistency.IN_SYNC).map(horizon::hides).orElse(true)
-          && !(isSettled(now)
-              && lookup
-                  .registry()
-                  .purge(List.of(RegistryKey.stateOf(name)), horizon)
-                  .isEmpty())) {
+          && !(isSettled(now) && purgeState(name, horizon))) {
         return false;
       }
     }
     return true;
+  }
+
+  private boolean purgeState(String name, TombstoneHorizon horizon) throws InterruptedException {
+    return Waits.within(
+            INTERVAL, lookup.registry().purge(List.of(RegistryKey.stateOf(name)), horizon))
+        .filter(List::isEmpty)
+        .isPresent();
   }
 
   /** A declared child needs no entry, and the state of a placed one can arrive first. */

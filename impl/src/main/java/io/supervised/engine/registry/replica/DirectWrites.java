@@ -2,7 +2,6 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
@@ -23,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -245,38 +246,33 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   }
 
   /**
-   * Removes an entry, or an older one, from each of its owners. It is not confirmed if one of them has a newer entry, or the topology is not stable.
+   * Removes an entry, or an older one, from each of its owners.
    *
    * @param key must be {@linkplain #covers covered}
+   * @return a stage that completes with false if an owner has a newer entry, and fails if the topology is not stable or an owner does not confirm
    */
-  public void tryRemove(String key, byte[] entry, Outcome outcome) {
-    beginRemoval(key, entry, reply -> outcome.ended(reply == CONFIRMED));
-  }
-
-  /** As {@link #tryRemove}, but waits for a stable topology. {@code outcome} may never be called if this node stops. */
-  public void remove(String key, byte[] entry, Outcome outcome) {
-    beginRemoval(key, entry, reply -> {
-      if (reply == REFUSED && replica != null) {
-        scheduler.after(Backoff.HOUSEKEEPING.millis(), () -> remove(key, entry, outcome));
-      } else {
-        outcome.ended(reply == CONFIRMED);
-      }
-    });
-  }
-
-  private void beginRemoval(String key, byte[] entry, IntConsumer ended) {
+  public CompletionStage<Boolean> remove(String key, byte[] entry) {
     Topology topology = topology();
     byte[] versions = EntryCodec.versionsOf(entry).orElse(null);
-    if (versions == null || topology == null || !topology.stable()) {
-      ended.accept(versions == null ? SUPERSEDED : REFUSED);
-      return;
+    if (versions == null) {
+      return CompletableFuture.completedStage(false);
+    } else if (topology == null || !topology.stable()) {
+      return CompletableFuture.failedStage(new IllegalStateException("the topology is not stable"));
     }
+    CompletableFuture<Boolean> removed = new CompletableFuture<>();
     List<UUID> owners = topology.owners().apply(key);
-    long id = begin(topology, owners, List.of(), ended);
+    long id = begin(topology, owners, List.of(), reply -> {
+      if (reply == REFUSED) {
+        removed.completeExceptionally(new IllegalStateException("an owner has not confirmed"));
+      } else {
+        removed.complete(reply == CONFIRMED);
+      }
+    });
     send(owners, id, request(REMOVE, id, topology, key, versions));
     if (owners.contains(self)) {
       applyRemoval(topology.id(), key, versions, new Reply(self, id));
     }
+    return removed;
   }
 
   private long begin(Topology topology, List<UUID> owners, List<UUID> notified, IntConsumer ended) {

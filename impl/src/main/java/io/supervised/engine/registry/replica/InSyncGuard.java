@@ -75,7 +75,7 @@ final class InSyncGuard implements ReplicaGuard {
     return !joined && context.state().get().epoch() == null;
   }
 
-  private boolean serves(int segment, GridView view) {
+  boolean serves(int segment, GridView view) {
     return local.state().serves(segment, view, context.self().id());
   }
 

@@ -91,6 +91,14 @@ public final class ReplicaManager implements FrameChannel.Receiver {
     return guard;
   }
 
+  /**
+   * Whether a round has found the owners of a key in sync in the present view. Until then, it may write a retained copy
+   * back to them. Never blocks.
+   */
+  public boolean isInSync(String key) {
+    return guard.serves(context.segmentOf().applyAsInt(key), local.view());
+  }
+
   public ReplicaJournal journal() {
     return journal;
   }

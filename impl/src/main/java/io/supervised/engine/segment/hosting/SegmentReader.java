@@ -232,10 +232,12 @@ public record SegmentReader(
     if (!keys.isEmpty()) {
       threads.read(
           () -> registry.purge(keys, horizon),
-          skipped -> {
-            if (!skipped.isEmpty()) {
-              threads.after(Backoff.HOUSEKEEPING.millis(), () -> purgeKeys(skipped, horizon));
-            }
+          purged -> {
+            var unused = purged.thenAccept(rest -> {
+              if (!rest.isEmpty()) {
+                threads.after(Backoff.HOUSEKEEPING.millis(), () -> purgeKeys(rest, horizon));
+              }
+            });
           },
           failed -> SegmentLog.LOG.debugf(failed, "%d names are not purged", keys.size()));
     }

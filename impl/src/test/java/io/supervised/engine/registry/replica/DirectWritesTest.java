@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -213,15 +214,16 @@ class DirectWritesTest {
   }
 
   @Test
-  void a_write_skips_an_unreachable_owner_but_a_removal_waits() {
+  void a_write_skips_an_unreachable_owner_but_a_removal_fails() {
     grid.holder().topology = withoutTheLastOwner();
 
     write(STATE);
     grid.deliverAll();
-    grid.holder().writes.tryRemove(KEY, STATE, outcomes::add);
+    CompletionStage<Boolean> removal = grid.holder().writes.remove(KEY, STATE);
     grid.deliverAll();
 
-    assertThat(outcomes).containsExactly(true, false);
+    assertThat(outcomes).containsExactly(true);
+    assertThat(removal).isCompletedExceptionally();
     assertThat(grid.owners)
         .map(owner -> owner.entries.containsKey(KEY))
         .containsExactly(true, true, false);
@@ -269,7 +271,9 @@ class DirectWritesTest {
     byte[] newer = TestEntries.state(6, 1, new byte[] {2});
     write(STATE);
     grid.deliverAll();
-    Runnable removal = () -> grid.owners.get(1).writes.remove(KEY, STATE, outcomes::add);
+    Runnable removal = () -> {
+      var unused = grid.owners.get(1).writes.remove(KEY, STATE).thenAccept(outcomes::add);
+    };
     List<Runnable> steps = List.of(removal, () -> write(newer));
 
     for (int step : removalFirst ? List.of(0, 1) : List.of(1, 0)) {
@@ -283,22 +287,22 @@ class DirectWritesTest {
   }
 
   @Test
-  void a_removal_waits_for_a_stable_topology_and_also_removes_an_older_copy() {
+  void a_removal_needs_each_owner_and_also_removes_an_older_copy() {
     write(STATE);
     grid.deliverAll();
     Owner lagging = grid.owners.get(2);
     lagging.entries.put(KEY, TestEntries.state(4, 1, new byte[] {0}));
     lagging.topology = null;
 
-    grid.holder().writes.remove(KEY, STATE, outcomes::add);
+    CompletionStage<Boolean> first = grid.holder().writes.remove(KEY, STATE);
     grid.deliverAll();
-    assertThat(outcomes).containsExactly(true);
+    assertThat(first).isCompletedExceptionally();
     assertThat(lagging.entries).containsKey(KEY);
 
     lagging.topology = grid.holder().topology;
-    List.copyOf(grid.timers).forEach(Runnable::run);
+    CompletionStage<Boolean> second = grid.holder().writes.remove(KEY, STATE);
     grid.deliverAll();
-    assertThat(outcomes).containsExactly(true, true);
+    assertThat(second).isCompletedWithValue(true);
     assertThat(grid.owners).allSatisfy(owner -> assertThat(owner.entries).isEmpty());
   }
 
