@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.segment.Registrar.Kind;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A termination that is repeated after its confirmation was lost, when the name already has another child. */
 @Tag("proves:operations")
@@ -74,6 +77,33 @@ class RepeatedTerminationTest {
 
     assertThat(repeated.kind()).isEqualTo(Kind.DONE);
     assertThat(next.entry("x").shouldRun()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void it_is_not_needed_if_the_segment_closes_around_the_commit(boolean closesFirst) {
+    CompletableFuture<Boolean> committed = new CompletableFuture<>();
+    first.deferredTermination = committed;
+    AsyncReply reply = first.terminate("x", 2);
+    first.replicate();
+    List<Runnable> steps = List.of(first.segment::close, () -> committed.complete(true));
+
+    steps.get(closesFirst ? 0 : 1).run();
+    steps.get(closesFirst ? 1 : 0).run();
+
+    assertThat(reply.kind()).isEqualTo(Kind.DONE);
+  }
+
+  @Test
+  void it_is_needed_if_the_segment_closes_and_the_commit_is_not_confirmed() {
+    first.deferredTermination = new CompletableFuture<>();
+    AsyncReply reply = first.terminate("x", 2);
+    first.replicate();
+
+    first.segment.close();
+    first.deferredTermination.complete(false);
+
+    assertThat(reply.kind()).isEqualTo(Kind.UNSETTLED);
   }
 
   @Test

@@ -163,8 +163,9 @@ public record DeferredTermination(
     controller.endingBy(DesiredState.NO_OPERATION);
     if (!begun) {
       return withoutEffect(committed);
+    } else if (committed && !segment.mayDecide()) {
+      return Reply.DONE.now(); // the next holder would find only the attempt
     } else if (!committed
-        || !segment.mayDecide()
         || segment.controller(child) != controller
         || !controller.isWanted()
         || !controller.entry().desired().startId().equals(startId)) {
@@ -174,7 +175,11 @@ public record DeferredTermination(
     CompletionStage<Reply> recorded =
         segment.decide(child, name -> name.recordTermination(operation));
     CompletionStage<Reply> ended = controller.replyWhenDone(Reply.DONE, stopped);
-    return recorded.thenCompose(
-        reply -> Timeouts.orElse(ended.toCompletableFuture().copy(), reply, WAIT_FOR_END_MILLIS));
+    // The commit has decided the outcome, also if the segment closes before the record is
+    // replicated.
+    return recorded
+        .thenCompose(reply ->
+            Timeouts.orElse(ended.toCompletableFuture().copy(), reply, WAIT_FOR_END_MILLIS))
+        .thenApply(reply -> reply.isUnsettled() ? Reply.DONE : reply);
   }
 }
