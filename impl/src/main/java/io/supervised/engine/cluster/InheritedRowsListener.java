@@ -3,7 +3,6 @@ package io.supervised.engine.cluster;
 import static io.supervised.engine.cluster.GridViews.topologyOf;
 
 import io.supervised.engine.cluster.patch.EvictingContainer;
-import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.LocalEntries;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
 import org.infinispan.remoting.transport.Address;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the store check this node's rows after a topology change. The holder or the primary owner of a key writes its row, and that node may have
@@ -25,7 +25,7 @@ import org.infinispan.remoting.transport.Address;
 public final class InheritedRowsListener implements LocalEntries {
 
   private final Cache<String, byte[]> cache;
-  private final ReplicatedMap map;
+  private final CacheMap map;
   private final Store store;
   private final Set<Address> initialMembers;
 
@@ -34,7 +34,7 @@ public final class InheritedRowsListener implements LocalEntries {
 
   private volatile boolean membersChanged;
 
-  InheritedRowsListener(Cache<String, byte[]> cache, ReplicatedMap map, Store store) {
+  InheritedRowsListener(Cache<String, byte[]> cache, CacheMap map, Store store) {
     this.cache = cache;
     this.map = map;
     this.store = store;
@@ -68,5 +68,10 @@ public final class InheritedRowsListener implements LocalEntries {
         action.accept(key, entry);
       }
     });
+  }
+
+  @Override
+  public byte @Nullable [] peek(String key) {
+    return map.getLocal(key);
   }
 }

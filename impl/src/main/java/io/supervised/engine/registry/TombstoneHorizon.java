@@ -115,7 +115,7 @@ public record TombstoneHorizon(Version until, Version passivatedUntil) {
   }
 
   /** Whether an entry was written before the horizon. */
-  boolean isAfterWriteOf(ChildEntry entry) {
+  public boolean isAfterWriteOf(ChildEntry entry) {
     return entry.written().compareTo(until) < 0;
   }
 }

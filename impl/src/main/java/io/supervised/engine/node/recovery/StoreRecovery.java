@@ -176,8 +176,7 @@ public record StoreRecovery(
     /** Only a shared store takes one, and it has no replica journal. */
     @Override
     public LocalEntries snapshot() {
-      List<Map<String, byte[]>> segments = map.localSnapshot();
-      return action -> segments.forEach(segment -> segment.forEach(action));
+      return LocalEntries.of(map.localSnapshot());
     }
   }
 }

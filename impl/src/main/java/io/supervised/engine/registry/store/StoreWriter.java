@@ -29,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -229,8 +230,17 @@ final class StoreWriter implements CommitTargets.Storage {
   /** Takes a snapshot of all entries, for a last synchronization after the data grid has stopped. */
   void synchronizeAtClose() {
     LocalEntries snapshot = all.snapshot();
-    lastEntries =
-        action -> snapshot.forEach(action.andThen((key, entry) -> compared.incrementAndGet()));
+    lastEntries = new LocalEntries() {
+      @Override
+      public void forEach(BiConsumer<String, byte[]> action) {
+        snapshot.forEach(action.andThen((key, entry) -> compared.incrementAndGet()));
+      }
+
+      @Override
+      public byte @Nullable [] peek(String key) {
+        return snapshot.peek(key);
+      }
+    };
   }
 
   boolean isFailing() {

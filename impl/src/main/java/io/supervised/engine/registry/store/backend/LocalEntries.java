@@ -2,7 +2,9 @@ package io.supervised.engine.registry.store.backend;
 
 import io.supervised.engine.registry.spill.LoadedEntries;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,25 @@ public interface LocalEntries {
   default LocalEntries snapshot() {
     Map<String, byte[]> copy = new HashMap<>();
     forEach(copy::put);
-    return copy::forEach;
+    return of(List.of(copy));
+  }
+
+  /** The entries of some maps, which have no key in common. */
+  static LocalEntries of(List<Map<String, byte[]>> parts) {
+    return new LocalEntries() {
+      @Override
+      public void forEach(BiConsumer<String, byte[]> action) {
+        parts.forEach(part -> part.forEach(action));
+      }
+
+      @Override
+      public byte @Nullable [] peek(String key) {
+        return parts.stream()
+            .map(part -> part.get(key))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+      }
+    };
   }
 }

@@ -112,19 +112,39 @@ public final class EntryTable {
   /** Whether a holder may have removed a row, because a stored horizon lies after its write. A page needs no horizon. */
   boolean mayBePurged(Connection connection, Row row) throws SQLException {
     String key = RegistryKey.childOf(row.change().key());
-    ToIntFunction<String> hash = segmentOfKey;
-    if (hash == null || RegistryKey.isInternal(key)) {
+    if (RegistryKey.isInternal(key)) {
       return RegistryKey.isPage(key);
     }
-    int segment = RegistryKey.segment(key).orElseGet(() -> hash.applyAsInt(key));
-    List<String> horizons = Stream.of(TombstoneHorizon.NAME, TombstoneHorizon.RESIDENT_NAME)
-        .map(name -> id(TombstoneHorizon.stateKey(name, segment, hash)))
-        .toList();
     // a newness ends with the version of the write, and that of a horizon begins with its limit
     String written = row.newness().substring(row.newness().length() / 2);
-    return decode(contents(connection, horizons)).values().stream()
+    return horizonRows(connection, List.of(row)).values().stream()
         .anyMatch(horizon ->
             EntryCodec.newness(horizon).substring(0, written.length()).compareTo(written) > 0);
+  }
+
+  /** Reads the stored horizons of the segments of some rows. */
+  Function<Row, TombstoneHorizon> horizons(Connection connection, List<Row> rows)
+      throws SQLException {
+    Map<String, byte[]> stored = horizonRows(connection, rows);
+    return row -> TombstoneHorizon.read(name -> horizonKey(name, row)
+        .flatMap(key ->
+            Optional.ofNullable(stored.get(key)).flatMap(frame -> EntryCodec.read(key, frame))));
+  }
+
+  private Map<String, byte[]> horizonRows(Connection connection, List<Row> rows)
+      throws SQLException {
+    List<String> ids = Stream.of(TombstoneHorizon.NAME, TombstoneHorizon.RESIDENT_NAME)
+        .flatMap(name -> rows.stream().flatMap(row -> horizonKey(name, row).stream()))
+        .distinct()
+        .map(this::id)
+        .toList();
+    return decode(contents(connection, ids));
+  }
+
+  private Optional<String> horizonKey(String name, Row row) {
+    return Optional.ofNullable(segmentOfKey)
+        .map(hash ->
+            TombstoneHorizon.stateKey(name, RegistryKey.segmentOf(row.change().key(), hash), hash));
   }
 
   /** The value of the column {@code segment_no} for a key. */

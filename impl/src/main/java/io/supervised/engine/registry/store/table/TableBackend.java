@@ -6,9 +6,7 @@ import io.supervised.engine.base.jdbc.Statements;
 import io.supervised.engine.base.jdbc.TableDefinition;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.EntryArchive;
-import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.spill.LoadedEntries;
@@ -25,11 +23,11 @@ import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -282,32 +280,24 @@ public final class TableBackend implements StoreBackend {
         transactions
             .withoutSetup(
                 limit.plus(PER_ROW.multipliedBy(rows.size())),
-                connection -> unwritten(connection, rows))
+                connection -> unwritten(connection, rows, entries))
             .forEach(missing);
       }
     });
   }
 
-  /** A purge may have deleted a row since its entry was read, and nothing would delete it a second time. */
-  private List<EntryChange> unwritten(Connection connection, List<Row> rows) throws SQLException {
+  private List<EntryChange> unwritten(Connection connection, List<Row> rows, LocalEntries entries)
+      throws SQLException {
     Map<String, String> stored = table.newness(connection, rows);
-    List<EntryChange> changes = new ArrayList<>();
-    for (Row row : rows) {
-      String present = stored.get(row.id());
-      if (present == null
-          ? !(isOfEndedChild(row.change()) && table.mayBePurged(connection, row))
-          : row.newness().compareTo(present) > 0) {
-        changes.add(row.change());
-      }
-    }
-    return changes;
-  }
-
-  private static boolean isOfEndedChild(EntryChange change) {
-    return !RegistryKey.isInternal(change.key())
-        && RowIndex.decode(change)
-            .filter(entry -> entry.isPurgeable() || DeletionMark.isEmptied(entry.desired()))
-            .isPresent();
+    Set<String> purged = new PurgedRows(table, refuses, entries)
+        .among(
+            connection,
+            rows.stream().filter(row -> !stored.containsKey(row.id())).toList());
+    return rows.stream()
+        .filter(row -> !purged.contains(row.id())
+            && row.newness().compareTo(stored.getOrDefault(row.id(), "")) > 0)
+        .map(Row::change)
+        .toList();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.supervised.engine.registry.store.table;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DeletionMark;
 import io.supervised.engine.registry.DesiredState;
@@ -16,6 +18,7 @@ import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.TableCopy;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.LocalEntries;
 import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreLocation;
@@ -29,6 +32,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node detects every loss of commits that it relies on, and reports none that did not happen. */
@@ -174,6 +178,58 @@ class RollbackDetectorTest {
             "outdated", "recent", "permanent", RegistryKey.stateOf("living"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,true"})
+  void a_node_that_has_missed_a_purge_writes_only_the_rows_of_living_children(
+      boolean refuses, boolean resident) throws Exception {
+    StoreBackend stale = open(new FailurePolicy(refuses, SOON, SOON)).backend();
+    Version until = TestEntries.written(10, 0);
+    write(
+        b,
+        RegistryKey.stateOf(resident ? TombstoneHorizon.RESIDENT_NAME : TombstoneHorizon.NAME),
+        EntryCodec.of(new TombstoneHorizon(until).entry(until)));
+    write(b, "rewritten", EntryCodec.of(TestEntries.rewritten(TestEntries.started(9, 2), 10)));
+    Map<String, ChildEntry> known = Map.of(
+        "purged", TestEntries.started(9, 1),
+        "rewritten", TestEntries.started(9, 2),
+        "recent", TestEntries.rewritten(TestEntries.started(9, 3), 10),
+        "declared", TestEntries.active("declared", 9),
+        "passivated", TestEntries.passivated(9, PendingWork.NEVER));
+    known.forEach((name, entry) -> {
+      memory.put(name, EntryCodec.of(entry));
+      memory.put(RegistryKey.stateOf(name), TestEntries.state(9, 2, new byte[] {1}));
+    });
+    List<String> missing = new ArrayList<>();
+
+    stale.synchronize(LocalEntries.of(List.of(memory)), change -> missing.add(change.key()));
+
+    // Unless the table is an archive, the second horizon says nothing about a passivated child.
+    List<String> living = resident && !refuses
+        ? List.of("recent", "declared", "passivated")
+        : List.of("recent", "declared");
+    List<String> expected = new ArrayList<>(living);
+    living.forEach(name -> expected.add(RegistryKey.stateOf(name)));
+    expected.add(RegistryKey.stateOf("rewritten"));
+    assertThat(missing).containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  @Test
+  void the_lost_state_of_an_archived_child_is_written_again_after_a_purge() throws Exception {
+    StoreBackend strict = open(new FailurePolicy(true, SOON, SOON)).backend();
+    Version until = TestEntries.written(10, 0);
+    write(b, "cart", EntryCodec.of(TestEntries.passivated(9, PendingWork.NEVER)));
+    write(
+        b,
+        RegistryKey.stateOf(TombstoneHorizon.RESIDENT_NAME),
+        EntryCodec.of(new TombstoneHorizon(until).entry(until)));
+    memory.put(RegistryKey.stateOf("cart"), TestEntries.state(9, 2, new byte[] {1}));
+    List<String> missing = new ArrayList<>();
+
+    strict.synchronize(LocalEntries.of(List.of(memory)), change -> missing.add(change.key()));
+
+    assertThat(missing).containsExactly(RegistryKey.stateOf("cart"));
+  }
+
   private boolean detects(StoreBackend node) throws Exception {
     node.checkForLoss(memory::get);
     return node.hasRolledBack();
@@ -189,8 +245,12 @@ class RollbackDetectorTest {
   }
 
   private StoreLocation.Opened open() {
+    return open(FailurePolicy.DEFAULT);
+  }
+
+  private StoreLocation.Opened open(FailurePolicy policy) {
     DatabaseLocation location = new DatabaseLocation(database::source, new Origin("shop", 64));
     location.indexBy(key -> 0);
-    return location.open("node", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
+    return location.open("node", policy, new SpillFile(Path.of("unused")));
   }
 }
