@@ -328,7 +328,7 @@ public final class Activation {
     } else if (aheadOfEntry) {
       return writeAfterEntry(activation, state, unchangedSince);
     } else if (ownsState()) {
-      work = PendingWork.of(state);
+      updateWork(PendingWork.of(state));
       uncommittedSuccessor = false;
       if (unreported && (!work.inUnit() || EntityRecord.of(state) != EntityRecord.NONE)) {
         reportCreation(activation);
@@ -350,6 +350,25 @@ public final class Activation {
             .whenReplicated()
             .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
         : WriteOutcome.SUPERSEDED.completed();
+  }
+
+  /**
+   * A passivation by an earlier holder can arrive at any time, and wins against mere reports. Nothing would then wake
+   * the child for the work that it has gained here, so this holder first makes the decision its own.
+   */
+  private void updateWork(PendingWork next) {
+    boolean hasGained = phase != Phase.STARTING && !next.isNone() && !next.equals(work);
+    work = next;
+    if (hasGained
+        && decision.desired() instanceof DesiredState.Started
+        && !grant.owns(decision.entry().decided().grant())
+        && context
+            .node()
+            .bean(record.spec())
+            .flatMap(bean -> bean.policy().onDemand())
+            .isPresent()) {
+      decision.make(decision.desired(), decision.entry().report());
+    }
   }
 
   /** A state must never be stored without its entry. An instance that stops before that has run no call, and so has nothing to save. */
