@@ -1,5 +1,6 @@
 package io.supervised.tck.cost;
 
+import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.infinispan.Cache;
@@ -11,6 +12,7 @@ import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 
 /** All nodes count together, in a replicated cache of Infinispan. */
 @ApplicationScoped
+@SuppressWarnings("NullAway.Init") // set after the construction
 public class CountInGrid implements VisitorCount {
 
   /** A TCP stack on the loopback interface. Infinispan's default TCP stack discovers members by multicast. */
@@ -33,17 +35,19 @@ public class CountInGrid implements VisitorCount {
       </config>
       """;
 
-  private final DefaultCacheManager grid = grid();
-  private final Cache<String, Long> visitors = grid.getCache("visitors");
+  private DefaultCacheManager grid;
+  private Cache<String, Long> visitors;
 
-  private static DefaultCacheManager grid() {
+  /** The client proxy runs the constructor too, so a field initializer would start a second grid on the same port. */
+  @PostConstruct
+  void begin() {
     GlobalConfigurationBuilder global = GlobalConfigurationBuilder.defaultClusteredBuilder();
     global.transport().addProperty(JGroupsTransport.CONFIGURATION_XML, STACK);
-    DefaultCacheManager grid = new DefaultCacheManager(global.build());
+    grid = new DefaultCacheManager(global.build());
     grid.defineConfiguration(
         "visitors",
         new ConfigurationBuilder().clustering().cacheMode(CacheMode.REPL_SYNC).build());
-    return grid;
+    visitors = grid.getCache("visitors");
   }
 
   @Override

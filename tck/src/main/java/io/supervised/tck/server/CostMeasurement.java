@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.function.ToDoubleFunction;
 public final class CostMeasurement {
 
   private static final long LOOK_MILLIS = 20;
+  private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
   /** WildFly shows a WAR no {@code sun.misc.Unsafe} unless it asks; our library does so itself. */
   private static final String UNSAFE = """
@@ -128,6 +130,10 @@ public final class CostMeasurement {
     ServerNode node = new ServerNode(plan, launch, folder.resolve("a.log"));
     try {
       while (!node.isUp()) {
+        if (System.nanoTime() - begun > START_LIMIT.toNanos()) {
+          throw new IllegalStateException("%s has not answered within %s; see the log in %s"
+              .formatted(application, START_LIMIT, folder));
+        }
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
       return new Turn((System.nanoTime() - begun) / 1e9, node.jvm().heap());
