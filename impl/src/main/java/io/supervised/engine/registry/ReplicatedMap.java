@@ -43,7 +43,7 @@ public interface ReplicatedMap {
   /** The store's table, if it may have entries that this map lacks. No other method reads it. */
   Optional<EntryArchive> archive();
 
-  /** As {@link #remove}, but the {@link #archive} keeps its row, and an unconfirmed removal completes with false. */
+  /** As {@link #remove}, but the {@link #archive} keeps its row. An unconfirmed removal fails or completes with false. */
   CompletionStage<Boolean> forget(String key, byte[] expected);
 
   byte @Nullable [] get(String key);
