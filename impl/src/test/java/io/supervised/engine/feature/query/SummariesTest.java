@@ -149,6 +149,26 @@ class SummariesTest {
     QueryCluster.awaitSummaries(database);
   }
 
+  /** The summaries of the previous release would satisfy {@link #settle} at once. */
+  private void awaitOtherTag(long previous) {
+    String outdated =
+        "SELECT COUNT(*) FROM supervised_entry WHERE status = 1 AND type_hash IS NOT NULL AND COALESCE(summary_tag, %1$s) = %1$s";
+    await()
+        .atMost(TestTimeouts.SOON)
+        .until(() -> QueryCluster.number(database, outdated.formatted(previous)) == 0);
+  }
+
+  private long tag() throws SQLException {
+    return QueryCluster.number(database, "SELECT MAX(summary_tag) FROM supervised_entry");
+  }
+
+  private void storeItemsWithoutPrice() throws SQLException {
+    release(BySize.class, BySize::new, (node, items) -> {
+      IntStream.range(0, 3).forEach(id -> items.get(id).resize(id));
+      settle(node);
+    });
+  }
+
   private void execute(String sql) throws SQLException {
     try (Connection connection = server.source().getConnection();
         Statement statement = connection.createStatement()) {
@@ -320,18 +340,33 @@ class SummariesTest {
   }
 
   @Test
-  void neither_a_new_initial_value_nor_a_restored_index_table_revives_a_summary()
+  void an_initial_value_does_not_outlive_a_release_that_has_failed_to_index_it()
       throws SQLException {
-    release(BySize.class, BySize::new, (node, items) -> {
-      IntStream.range(0, 3).forEach(id -> items.get(id).resize(id));
-      QueryCluster.awaitPassivation(node);
-    });
-    release(Item.class, Item::new, (node, items) -> {
-      assertThat(items.query().sum("price")).isEqualTo("4.5");
-      settle(node);
-    });
+    storeItemsWithoutPrice();
+    long withoutPrice = tag();
+    // refuses the definitions that mark a computed value
+    execute("ALTER TABLE supervised_index ADD CHECK (term NOT LIKE '#%?%')");
+    release(Item.class, Item::new, (node, items) -> awaitOtherTag(withoutPrice));
+
     release(Repriced.class, Repriced::new, (node, items) -> {
       assertThat(items.query().sum("price")).isEqualTo("6");
+    });
+  }
+
+  @Test
+  void neither_a_new_initial_value_nor_a_restored_index_table_revives_a_summary()
+      throws SQLException {
+    storeItemsWithoutPrice();
+    long withoutPrice = tag();
+    release(Item.class, Item::new, (node, items) -> {
+      awaitOtherTag(withoutPrice);
+      settle(node);
+      assertThat(items.query().sum("price")).isEqualTo("4.5");
+    });
+    long withOldPrice = tag();
+    release(Repriced.class, Repriced::new, (node, items) -> {
+      assertThat(items.query().sum("price")).isEqualTo("6");
+      awaitOtherTag(withOldPrice);
       settle(node);
 
       execute("CREATE TABLE dump AS SELECT * FROM supervised_index");

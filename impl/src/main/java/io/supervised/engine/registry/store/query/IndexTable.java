@@ -160,8 +160,7 @@ public final class IndexTable {
     for (IndexedType type : types.values()) {
       definitions.register(connection, type.signatures());
     }
-    summaries.detect(
-        connection, type -> sealed + String.join("", definitions.origins(type, type.fields)));
+    summaries.detect(connection, sealed, definitions);
     epoch = sealed;
     return true;
   }

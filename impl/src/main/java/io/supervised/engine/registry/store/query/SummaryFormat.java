@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * tag, the time at which the entity may expire, a hash of each term, the id and the values. Immutable.
  *
  * @param tag stands for everything that a summary depends on, so that no node uses one that it would have derived differently
+ * @param origins those of {@linkplain IndexedValues#computed computed} values for which the tag stands
  */
-record SummaryFormat(IndexedType type, long tag) {
+record SummaryFormat(IndexedType type, long tag, Set<String> origins) {
 
   private static final int VERSION = 1;
   private static final int HEADER = 2 * Long.BYTES;
@@ -43,9 +45,11 @@ record SummaryFormat(IndexedType type, long tag) {
    * @param triggerPeriod identifies the period in which the trigger has dropped the summary of every changed row. A summary from another period
    *     may be outdated, and has another tag.
    */
-  static SummaryFormat of(IndexedType type, String triggerPeriod) {
-    String inputs = VERSION + " " + triggerPeriod + " " + type.describeValues();
-    return new SummaryFormat(type, Long.parseUnsignedLong(IndexKeys.hash(inputs, Long.BYTES), 16));
+  static SummaryFormat of(IndexedType type, String triggerPeriod, SortedSet<String> origins) {
+    String inputs =
+        VERSION + " " + triggerPeriod + String.join("", origins) + " " + type.describeValues();
+    return new SummaryFormat(
+        type, Long.parseUnsignedLong(IndexKeys.hash(inputs, Long.BYTES), 16), origins);
   }
 
   /** The bytes with which each summary of this format begins. */
@@ -78,11 +82,15 @@ record SummaryFormat(IndexedType type, long tag) {
     return ByteBuffer.allocate(Integer.BYTES).putInt(term.hashCode()).array();
   }
 
-  /** Empty if the values are too large, or would not be read back exactly. */
+  /**
+   * Empty if the values are too large, or would not be read back exactly. Also empty if the tag lacks the origin of a computed value, because a
+   * release that computes another value could then have the same tag.
+   */
   Optional<byte[]> encode(Summary summary, @Nullable Expiry expiry) {
     Set<String> terms = type.terms(summary.values());
     int offset = HEADER + 1 + terms.size() * Integer.BYTES;
-    if (offset >= MAX_BYTES) {
+    if (offset >= MAX_BYTES
+        || !origins.containsAll(type.originsFor(type.definition(summary.values()), type.fields))) {
       return Optional.empty();
     }
     try {

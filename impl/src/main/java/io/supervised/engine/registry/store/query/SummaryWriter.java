@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -81,12 +80,14 @@ final class SummaryWriter {
     return formats.get(type.prefix);
   }
 
-  /** Looks whether the schema is complete, and has been since the summaries were written. The function gives what else they depend on. */
-  void detect(Connection connection, Function<IndexedType, String> inputs) throws SQLException {
+  /** Looks whether the schema is complete, and has been since the summaries were written. They also depend on the epoch and the definitions. */
+  void detect(Connection connection, String epoch, IndexDefinitions definitions)
+      throws SQLException {
     if (SummarySchema.isSupported(connection)) {
       formats = SummarySchema.installation(connection).stream()
-          .flatMap(installation ->
-              types.stream().map(type -> SummaryFormat.of(type, installation + inputs.apply(type))))
+          .flatMap(installation -> types.stream()
+              .map(type -> SummaryFormat.of(
+                  type, installation + epoch, definitions.origins(type, type.fields))))
           .collect(Collectors.toMap(format -> format.type().prefix, format -> format));
     }
   }

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ class SummaryFormatTest {
   private static SummaryFormat format(String type, boolean collection) {
     IndexSchema schema = new IndexSchema(
         List.of(new IndexedField("value", List.of(), type, collection, Map.of())), 0);
-    return new SummaryFormat(new IndexedType("shop", "order/", schema, null), -2);
+    return new SummaryFormat(new IndexedType("shop", "order/", schema, null), -2, Set.of());
   }
 
   private static Optional<byte[]> encode(SummaryFormat format, Object value, Expiry expiry) {
@@ -102,7 +103,8 @@ class SummaryFormatTest {
 
     assertThat(format.isValidAt(summary, 999)).isTrue();
     assertThat(format.isValidAt(summary, 1_000)).isFalse();
-    assertThat(new SummaryFormat(format.type(), 1).isValidAt(summary, 999)).isFalse();
+    assertThat(new SummaryFormat(format.type(), 1, Set.of()).isValidAt(summary, 999))
+        .isFalse();
     assertThat(Arrays.compareUnsigned(summary, format.firstValidAt(999))).isPositive();
     assertThat(Arrays.compareUnsigned(summary, format.firstValidAt(1_000))).isNegative();
     assertThat(Arrays.compareUnsigned(encode(format, 1, null).orElseThrow(), format.end()))
