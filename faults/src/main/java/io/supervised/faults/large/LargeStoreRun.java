@@ -85,6 +85,7 @@ public final class LargeStoreRun {
         "supervised.transport.port-range", String.valueOf(NODES + 1));
     try (AppCluster cluster = new AppCluster(
         folder, options.number("heap", 256, 64), settings, Parcel.class, ParcelCommands.class)) {
+      cluster.keepJvmDefaults();
       AppProcess template = cluster.start("template", directoryOf("template"));
       template.ask("send", Seeder.TEMPLATE, options.number("bytes", 1_000, 9));
       AppCluster.await("the passivation", () -> template.ask("count").equals("1"));
