@@ -11,10 +11,12 @@ import io.supervised.Durability;
 import io.supervised.FormerNames;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
+import io.supervised.NoSuchChildException;
 import io.supervised.Supervised;
 import io.supervised.engine.testing.TestPorts;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,9 @@ class RolloutTest {
   @Supervised
   public static class Dropped extends Counter {}
 
+  @Supervised(name = "added", instances = 8)
+  public static class Added extends Counter {}
+
   /** Has no state, but a stored key. */
   @Supervised
   public static class Mailer {
@@ -91,6 +96,34 @@ class RolloutTest {
   private static Application start(String name, Class<?>... beans) {
     return Application.start(
         PORT, Map.of("supervised.node.name", name, "supervised.segments", "8"), beans);
+  }
+
+  @Test
+  void a_call_waits_for_a_declared_child_that_the_other_release_lacks() {
+    try (Application old = start("old", Invoices.class)) {
+      old.get(Invoices.class).next();
+      try (Application next = start("next", Invoices.class, Added.class)) {
+        List<CompletableFuture<Integer>> calls = IntStream.range(0, 8)
+            .mapToObj(index -> next.supervisor()
+                .child(Added.class, "added-" + index)
+                .callAsync(Added::next)
+                .toCompletableFuture())
+            .toList();
+
+        assertThat(calls).map(CompletableFuture::join).containsOnly(1);
+      }
+    }
+  }
+
+  @Test
+  void a_call_does_not_wait_for_a_terminated_child_that_the_other_release_lacks() {
+    try (Application old = start("old", Invoices.class);
+        Application next = start("next", Invoices.class, Dropped.class)) {
+      await().atMost(SOON).until(() -> old.supervisor().exists("dropped"));
+      assertThat(next.supervisor().terminateChild("dropped")).isTrue();
+
+      assertThatThrownBy(next.get(Dropped.class)::next).isInstanceOf(NoSuchChildException.class);
+    }
   }
 
   @Test

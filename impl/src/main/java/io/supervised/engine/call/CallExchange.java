@@ -270,7 +270,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   private void onRefused(NodeId by, CallFrame.Refused refused) {
     boolean absent = refused.reason() == RefusalReason.NO_SUCH_CHILD;
-    if (refused.reason().isTemporary() || (absent && startsOnDemand(refused))) {
+    if (refused.reason().isTemporary() || (absent && startsFromHere(refused))) {
       if (refused.reason() == RefusalReason.ELSEWHERE) {
         streams
             .childOf(refused.id())
@@ -287,14 +287,18 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   }
 
   /**
-   * Whether this node starts the child on demand. The node responsible for the name may lack a bean that this node has.
-   * A refusal from the mailbox is final: the entity has been started, but this call does not create it.
+   * Whether this node starts the child, as declared or on demand. The node responsible for the name may lack a bean that this node has.
+   * A refusal from the mailbox is final: the child has been started, but it has ended or this call does not create it.
    */
-  private boolean startsOnDemand(CallFrame.Refused refused) {
+  private boolean startsFromHere(CallFrame.Refused refused) {
     PendingCall call = streams.find(refused.id());
     return call != null
         && !IncomingCalls.FROM_MAILBOX.equals(refused.detail())
-        && call.headers().mayCreate()
+        && (cluster.mayBeUnstarted(call.child()) || startsOnDemand(call));
+  }
+
+  private boolean startsOnDemand(PendingCall call) {
+    return call.headers().mayCreate()
         && cluster.startsOnDemand(
             call.child(),
             bean -> incoming

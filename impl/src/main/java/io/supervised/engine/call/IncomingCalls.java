@@ -224,7 +224,10 @@ final class IncomingCalls {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean known = cluster.isKnownAbsent(absent);
-      if (known && !startOnDemand(arrival) && cluster.confirmAbsence(absent)) {
+      if (known
+          && !startOnDemand(arrival)
+          && !cluster.mayBeUnstarted(absent)
+          && cluster.confirmAbsence(absent)) {
         call.refused(RefusalReason.NO_SUCH_CHILD, failure);
       } else if (local.children().awaitsStore(absent)) {
         call.refused(RefusalReason.NO_STORE, failure);

@@ -69,6 +69,7 @@ import io.supervised.engine.segment.command.CommandRouters;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.directory.Directory;
@@ -156,6 +157,7 @@ public final class NodeWiring {
   final List<Consumer<State>> observers;
 
   private final OnDemandChildren onDemand;
+  private final StrayChildMover strays;
 
   private volatile UnaryOperator<Callee> endpoints = UnaryOperator.identity();
 
@@ -303,6 +305,7 @@ public final class NodeWiring {
         host,
         connections.network(),
         this::onDemand,
+        this::strays,
         gate,
         knownNodes);
     this.calls = connections.cluster().openFrames("", this::exchange);
@@ -335,8 +338,10 @@ public final class NodeWiring {
         System::nanoTime);
     this.operations = operations();
     ChildOperations own = new ChildOperations(operations, registrars, this::child);
+    this.strays =
+        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
     new RolloutWiring(configuration, loop, lifecycle, host, segments, lookup, stateCodec, hazards)
-        .install(own, declared, threads.internalCallbacks());
+        .install(own, strays, threads.internalCallbacks());
 
     // passivation and deliveries
     UnaryOperator<String> localName = fullName -> scope(fullName).local(fullName);
@@ -423,6 +428,10 @@ public final class NodeWiring {
 
   private SegmentHost segments() {
     return segments;
+  }
+
+  private StrayChildMover strays() {
+    return strays;
   }
 
   private OnDemandChildren onDemand() {

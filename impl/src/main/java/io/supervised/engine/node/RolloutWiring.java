@@ -10,16 +10,12 @@ import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ClusterRollout;
 import io.supervised.engine.segment.command.RolloutEnd;
 import io.supervised.engine.segment.command.StrayChildMover;
-import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.placement.UnclaimedStates;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 
 /** Connects the components that handle members whose beans or releases differ. */
@@ -33,7 +29,7 @@ record RolloutWiring(
     Codec stateCodec,
     Hazards hazards) {
 
-  void install(ChildOperations own, Map<Integer, List<DeclaredChild>> declared, Executor internal) {
+  void install(ChildOperations own, StrayChildMover strays, Executor internal) {
     ClusterRollout rollout =
         new ClusterRollout(loop::state, configuration.placement(), own, internal, hazards);
     host.setRollout(rollout);
@@ -47,8 +43,6 @@ record RolloutWiring(
     lifecycle.everyBlocking(
         RolloutEnd.INTERVAL, () -> end.check(segments.inventory()::childrenInGroups));
     MemberComparison members = compareApplications();
-    StrayChildMover strays =
-        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
     lifecycle.everyWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
       members.check(loop.state());
       strays.check(move -> segments

@@ -17,6 +17,7 @@ import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentHint;
+import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.KnownNodes;
 import io.supervised.engine.segment.hosting.SegmentHost;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Resolves the name in a call to a node, according to the state of the protocol and to this node's segments.
  *
  * @param onDemand is created later, because it makes calls
+ * @param strays is created later for the same reason
  */
 record RoutingTable(
     EventLoop loop,
@@ -41,6 +43,7 @@ record RoutingTable(
     ChildHost host,
     PeerNetwork network,
     Supplier<OnDemandChildren> onDemand,
+    Supplier<StrayChildMover> strays,
     LeaseGate gate,
     KnownNodes knownNodes)
     implements ChildLocations {
@@ -80,6 +83,11 @@ record RoutingTable(
   @Override
   public boolean startsOnDemand(String child, Predicate<Class<?>> called, boolean inUnit) {
     return !RegistrarNames.isRegistrar(child) && onDemand.get().begin(child, called, inUnit);
+  }
+
+  @Override
+  public boolean mayBeUnstarted(String child) {
+    return strays.get().mayBeUnstarted(child);
   }
 
   @Override

@@ -37,6 +37,9 @@ public interface ChildLocations {
    */
   boolean startsOnDemand(String child, Predicate<Class<?>> called, boolean inUnit);
 
+  /** Whether this node declares a child that may be absent only because its first holder lacks the bean. A call then waits for its start. */
+  boolean mayBeUnstarted(String child);
+
   /** The class of the bean of a passivated child, if this node is responsible for the child and has the bean. */
   Optional<Class<?>> passivatedType(String child);
 

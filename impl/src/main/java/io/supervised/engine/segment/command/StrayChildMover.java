@@ -13,7 +13,9 @@ import io.supervised.engine.segment.WantedChild;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +42,11 @@ public final class StrayChildMover {
 
   private final ChildOperations operations;
   private final Supplier<State> state;
-  private final List<DeclaredChild> declared;
+  private final Map<String, DeclaredChild> declared = new LinkedHashMap<>();
+
+  /** The declared children that had been terminated when they were last checked. */
+  private final Set<String> terminated = ConcurrentHashMap.newKeySet();
+
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private final Set<String> missingBeans = ConcurrentHashMap.newKeySet();
   private List<Member> members = List.of(); // at the last check
@@ -56,7 +62,7 @@ public final class StrayChildMover {
       ChildOperations operations, Supplier<State> state, List<DeclaredChild> declared) {
     this.operations = operations;
     this.state = state;
-    this.declared = List.copyOf(declared);
+    declared.forEach(child -> this.declared.put(child.name(), child));
   }
 
   /**
@@ -76,6 +82,7 @@ public final class StrayChildMover {
     }
     if (beansDiffer) {
       startUnknown(now);
+      findTerminated(now);
     }
     if (beansDiffer || checks % CHECK_INTERVAL_WITH_SAME_BEANS == 0) {
       held.accept(this::move);
@@ -88,9 +95,33 @@ public final class StrayChildMover {
     return beansDiffer;
   }
 
+  /**
+   * Whether this node declares a child that a holder may report as absent only because no {@link #check} has started it yet. That answer can
+   * also arrive after the start, so the result stays true until the child is terminated or all members have its bean. Never blocks; thread-safe.
+   */
+  public boolean mayBeUnstarted(String name) {
+    DeclaredChild child = declared.get(name);
+    return child != null && anyMemberLacks(state.get(), child) && !terminated.contains(name);
+  }
+
+  private static boolean anyMemberLacks(State now, DeclaredChild child) {
+    return now.members().stream()
+        .anyMatch(member -> BeanLabels.lacks(member, child.spec().bean()));
+  }
+
+  private void findTerminated(State now) {
+    declared.forEach((name, child) -> {
+      if (anyMemberLacks(now, child) && operations.context().directory().isTerminated(name)) {
+        terminated.add(name);
+      } else {
+        terminated.remove(name);
+      }
+    });
+  }
+
   /** Starts the declared children that have no entry, and whose segments are held by nodes without the bean. */
   private void startUnknown(State now) {
-    for (DeclaredChild child : declared) {
+    for (DeclaredChild child : declared.values()) {
       if (isHeldWithoutBean(now, child)
           && !operations.context().directory().isKnown(child.name())) {
         begin(child.name(), () -> start(child));

@@ -132,6 +132,13 @@ public record Directory(
     return entry(name).isPresent();
   }
 
+  /** Whether the entry of a name is a tombstone. */
+  public boolean isTerminated(String name) {
+    return entry(name)
+        .filter(entry -> entry.desired() instanceof DesiredState.Ended && !entry.isPassivated())
+        .isPresent();
+  }
+
   /** The children that are constrained to run near the given one. */
   public List<String> near(String child) {
     int segment = segmentOf(child);

@@ -34,4 +34,9 @@ public interface PlainLocations extends ChildLocations {
   default Caller callerOf(NodeId node) {
     return new Caller(new ClusterNode(nameOf(node), node.incarnation()), Optional.empty());
   }
+
+  @Override
+  default boolean mayBeUnstarted(String child) {
+    return false;
+  }
 }
