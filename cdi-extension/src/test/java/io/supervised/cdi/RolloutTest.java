@@ -12,6 +12,7 @@ import io.supervised.FormerNames;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.NoSuchChildException;
+import io.supervised.Restart;
 import io.supervised.Supervised;
 import io.supervised.engine.testing.TestPorts;
 import java.util.List;
@@ -87,6 +88,13 @@ class RolloutTest {
   @Supervised(name = "added", instances = 8)
   public static class Added extends Counter {}
 
+  @Supervised(restart = Restart.TEMPORARY)
+  public static class Trial extends Counter {
+    public void crash() {
+      throw new AssertionError("crash");
+    }
+  }
+
   /** Has no state, but a stored key. */
   @Supervised
   public static class Mailer {
@@ -123,6 +131,17 @@ class RolloutTest {
       assertThat(next.supervisor().terminateChild("dropped")).isTrue();
 
       assertThatThrownBy(next.get(Dropped.class)::next).isInstanceOf(NoSuchChildException.class);
+    }
+  }
+
+  @Test
+  void a_call_does_not_wait_for_a_temporary_child_that_has_crashed() {
+    try (Application old = start("old", Invoices.class);
+        Application next = start("next", Invoices.class, Trial.class)) {
+      assertThatThrownBy(next.get(Trial.class)::crash).hasStackTraceContaining("crash");
+      await().atMost(SOON).until(() -> !old.supervisor().exists("trial"));
+
+      assertThatThrownBy(next.get(Trial.class)::next).isInstanceOf(NoSuchChildException.class);
     }
   }
 

@@ -69,7 +69,6 @@ import io.supervised.engine.segment.command.CommandRouters;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
-import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.directory.Directory;
@@ -87,6 +86,7 @@ import io.supervised.engine.segment.hosting.SegmentServices;
 import io.supervised.engine.segment.hosting.SegmentThreads;
 import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
+import io.supervised.engine.segment.placement.AddedChildren;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
@@ -157,7 +157,6 @@ public final class NodeWiring {
   final List<Consumer<State>> observers;
 
   private final OnDemandChildren onDemand;
-  private final StrayChildMover strays;
 
   private volatile UnaryOperator<Callee> endpoints = UnaryOperator.identity();
 
@@ -297,6 +296,8 @@ public final class NodeWiring {
 
     // calls, which read the protocol's state as soon as their channel is open
     loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
+    List<DeclaredChild> clusterWide = ChildNames.withoutPerNodeChildren(declared);
+    AddedChildren added = new AddedChildren(clusterWide);
     this.routes = new RoutingTable(
         loop,
         names,
@@ -305,7 +306,7 @@ public final class NodeWiring {
         host,
         connections.network(),
         this::onDemand,
-        this::strays,
+        added,
         gate,
         knownNodes);
     this.calls = connections.cluster().openFrames("", this::exchange);
@@ -338,10 +339,8 @@ public final class NodeWiring {
         System::nanoTime);
     this.operations = operations();
     ChildOperations own = new ChildOperations(operations, registrars, this::child);
-    this.strays =
-        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
     new RolloutWiring(configuration, loop, lifecycle, host, segments, lookup, stateCodec, hazards)
-        .install(own, strays, threads.internalCallbacks());
+        .install(own, clusterWide, added, threads.internalCallbacks());
 
     // passivation and deliveries
     UnaryOperator<String> localName = fullName -> scope(fullName).local(fullName);
@@ -428,10 +427,6 @@ public final class NodeWiring {
 
   private SegmentHost segments() {
     return segments;
-  }
-
-  private StrayChildMover strays() {
-    return strays;
   }
 
   private OnDemandChildren onDemand() {

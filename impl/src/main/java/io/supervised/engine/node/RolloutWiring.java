@@ -10,12 +10,15 @@ import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ClusterRollout;
 import io.supervised.engine.segment.command.RolloutEnd;
 import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.segment.placement.AddedChildren;
 import io.supervised.engine.segment.placement.UnclaimedStates;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Connects the components that handle members whose beans or releases differ. */
@@ -29,7 +32,8 @@ record RolloutWiring(
     Codec stateCodec,
     Hazards hazards) {
 
-  void install(ChildOperations own, StrayChildMover strays, Executor internal) {
+  void install(
+      ChildOperations own, List<DeclaredChild> declared, AddedChildren added, Executor internal) {
     ClusterRollout rollout =
         new ClusterRollout(loop::state, configuration.placement(), own, internal, hazards);
     host.setRollout(rollout);
@@ -43,11 +47,13 @@ record RolloutWiring(
     lifecycle.everyBlocking(
         RolloutEnd.INTERVAL, () -> end.check(segments.inventory()::childrenInGroups));
     MemberComparison members = compareApplications();
-    lifecycle.everyWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
+    StrayChildMover strays = new StrayChildMover(own, loop::state, declared);
+    lifecycle.everyBlockingWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
       members.check(loop.state());
       strays.check(move -> segments
           .inventory()
           .forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
+      added.check(own.context().directory()::isTerminated);
     });
 
     UnclaimedStates unclaimed = new UnclaimedStates(loop::state, lookup);

@@ -17,11 +17,11 @@ import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentHint;
-import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.KnownNodes;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
+import io.supervised.engine.segment.placement.AddedChildren;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * Resolves the name in a call to a node, according to the state of the protocol and to this node's segments.
  *
  * @param onDemand is created later, because it makes calls
- * @param strays is created later for the same reason
  */
 record RoutingTable(
     EventLoop loop,
@@ -43,7 +42,7 @@ record RoutingTable(
     ChildHost host,
     PeerNetwork network,
     Supplier<OnDemandChildren> onDemand,
-    Supplier<StrayChildMover> strays,
+    AddedChildren added,
     LeaseGate gate,
     KnownNodes knownNodes)
     implements ChildLocations {
@@ -87,7 +86,7 @@ record RoutingTable(
 
   @Override
   public boolean mayBeUnstarted(String child) {
-    return strays.get().mayBeUnstarted(child);
+    return added.mayBeUnstarted(child, loop.state().members());
   }
 
   @Override

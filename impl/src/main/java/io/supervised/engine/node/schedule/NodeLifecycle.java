@@ -75,6 +75,11 @@ public final class NodeLifecycle {
     onJoin(() -> blocking.every(period, task));
   }
 
+  /** As {@link #everyBlocking}, but only at the {@link #RESTING_PERIOD} unless {@code busy} holds. The condition must not block. */
+  public void everyBlockingWhile(BooleanSupplier busy, Duration period, Runnable task) {
+    onJoin(() -> blocking.every(period, RESTING_PERIOD, busy, task));
+  }
+
   public void onStop(Stage stage, Runnable action) {
     stops.computeIfAbsent(stage, none -> new ArrayList<>()).add(action);
   }

@@ -13,9 +13,7 @@ import io.supervised.engine.segment.WantedChild;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +26,7 @@ import java.util.function.Supplier;
  * hash to a node that lacks its bean; the child then moves to a segment that only nodes with the bean hold.
  *
  * <p>The holder of such a name moves it away. The holder has no entry for a child that was never started, so a node
- * with its bean starts it in that segment. {@link #check} is called by one thread.
+ * with its bean starts it in that segment. {@link #check} is called by one thread at a time.
  */
 public final class StrayChildMover {
 
@@ -42,15 +40,11 @@ public final class StrayChildMover {
 
   private final ChildOperations operations;
   private final Supplier<State> state;
-  private final Map<String, DeclaredChild> declared = new LinkedHashMap<>();
-
-  /** The declared children that had been terminated when they were last checked. */
-  private final Set<String> terminated = ConcurrentHashMap.newKeySet();
-
+  private final List<DeclaredChild> declared;
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private final Set<String> missingBeans = ConcurrentHashMap.newKeySet();
   private List<Member> members = List.of(); // at the last check
-  private boolean beansDiffer;
+  private volatile boolean beansDiffer;
   private int checks;
 
   /**
@@ -62,11 +56,11 @@ public final class StrayChildMover {
       ChildOperations operations, Supplier<State> state, List<DeclaredChild> declared) {
     this.operations = operations;
     this.state = state;
-    declared.forEach(child -> this.declared.put(child.name(), child));
+    this.declared = List.copyOf(declared);
   }
 
   /**
-   * To be called periodically.
+   * To be called periodically. While the beans differ, it reads from other nodes or the database, and so may block.
    *
    * @param held visits the children that should run on this node but cannot, because it lacks their bean; not on a
    *     thread that executes commands
@@ -82,7 +76,6 @@ public final class StrayChildMover {
     }
     if (beansDiffer) {
       startUnknown(now);
-      findTerminated(now);
     }
     if (beansDiffer || checks % CHECK_INTERVAL_WITH_SAME_BEANS == 0) {
       held.accept(this::move);
@@ -90,38 +83,14 @@ public final class StrayChildMover {
     checks++;
   }
 
-  /** Whether the last check has found members with different beans. For the thread of {@link #check}. */
+  /** Whether the last check has found members with different beans. Thread-safe. */
   public boolean beansDiffer() {
     return beansDiffer;
   }
 
-  /**
-   * Whether this node declares a child that a holder may report as absent only because no {@link #check} has started it yet. That answer can
-   * also arrive after the start, so the result stays true until the child is terminated or all members have its bean. Never blocks; thread-safe.
-   */
-  public boolean mayBeUnstarted(String name) {
-    DeclaredChild child = declared.get(name);
-    return child != null && anyMemberLacks(state.get(), child) && !terminated.contains(name);
-  }
-
-  private static boolean anyMemberLacks(State now, DeclaredChild child) {
-    return now.members().stream()
-        .anyMatch(member -> BeanLabels.lacks(member, child.spec().bean()));
-  }
-
-  private void findTerminated(State now) {
-    declared.forEach((name, child) -> {
-      if (anyMemberLacks(now, child) && operations.context().directory().isTerminated(name)) {
-        terminated.add(name);
-      } else {
-        terminated.remove(name);
-      }
-    });
-  }
-
   /** Starts the declared children that have no entry, and whose segments are held by nodes without the bean. */
   private void startUnknown(State now) {
-    for (DeclaredChild child : declared.values()) {
+    for (DeclaredChild child : declared) {
       if (isHeldWithoutBean(now, child)
           && !operations.context().directory().isKnown(child.name())) {
         begin(child.name(), () -> start(child));

@@ -13,10 +13,22 @@ import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.registry.ArchiveReader;
+import io.supervised.engine.registry.store.Intercepted;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.testing.TestNodes;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +95,38 @@ class MixedDeploymentTest {
     ClusterSupervisor c = nodes.start("c", OLD, BOTH);
     allRunOn(b, "old", "c");
     allRunOn(c, "next", "b");
+  }
+
+  @Test
+  void no_timer_waits_for_the_database_while_the_beans_differ() throws SQLException {
+    Set<String> readers = ConcurrentHashMap.newKeySet();
+    try (TestDatabase database = new TestDatabase();
+        TestNodes stored = nodes) {
+      DataSource source =
+          Intercepted.of(DataSource.class, database.source(), (operation, arguments, real) -> {
+            if (operation.getName().equals("executeQuery")) {
+              readers.addAll(threadsThatReadTheArchive());
+            }
+            return real.proceed();
+          });
+      ClusterOptions plain = stored.options();
+      ClusterOptions options =
+          plain.with(Store.in(() -> source, plain.name(), plain.segments(), Clock.systemUTC())
+              .with(new FailurePolicy(true, SOON)));
+      stored.start(TestNodes.configuration(options).named("a"), OLD);
+
+      allRunOn(stored.start(TestNodes.configuration(options).named("b"), NEXT), "next", "b");
+
+      assertThat(readers).isNotEmpty().noneMatch(thread -> thread.contains("timer"));
+    }
+  }
+
+  private static List<String> threadsThatReadTheArchive() {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> Arrays.stream(thread.getValue())
+            .anyMatch(frame -> frame.getClassName().equals(ArchiveReader.class.getName())))
+        .map(thread -> thread.getKey().getName())
+        .toList();
   }
 
   @Test
