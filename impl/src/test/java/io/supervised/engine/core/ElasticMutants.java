@@ -5,6 +5,7 @@ import static io.supervised.engine.core.Mutant.instead;
 import static io.supervised.engine.core.Mutant.never;
 import static io.supervised.engine.core.Mutant.without;
 import static io.supervised.engine.core.Plan.Family.CLAIMS;
+import static io.supervised.engine.core.Plan.Family.LATE_LIST;
 import static io.supervised.engine.core.Plan.Family.OUTAGE;
 import static io.supervised.engine.core.Plan.Family.RELISTING;
 import static io.supervised.engine.core.Plan.Family.SURVIVORS;
@@ -30,7 +31,7 @@ final class ElasticMutants {
       never("forgotten list changes", "S2 S4").foundBy(RELISTING),
       never("lists that retire early", "S2 S4 L1").foundBy(RELISTING),
       never("two lists that can bootstrap", "S2 S4").foundBy(RELISTING),
-      without("lists of dead processes", "S2 S4 L1").foundBy(RELISTING),
+      without("lists of dead processes", "S2 S4").foundBy(LATE_LIST),
       always("founders with different lists", "S2 S4").foundBy(RELISTING),
       // ---- the database
       never("leases without a claim", "S2 S4").foundBy(CLAIMS),

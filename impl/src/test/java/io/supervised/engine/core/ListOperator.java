@@ -76,6 +76,12 @@ final class ListOperator {
     restart(host, false);
   }
 
+  /** Kills the process of a host, and starts one with that list. */
+  void relist(int host, List<Integer> list) {
+    configured.set(host, list);
+    restart(host, false);
+  }
+
   private void proceed() {
     if (world.healed()) {
       return;

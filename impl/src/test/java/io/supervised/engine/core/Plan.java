@@ -121,6 +121,8 @@ record Plan(
     SURVIVORS,
     /** An operator adds, removes and replaces listed hosts. */
     RELISTING,
+    /** A request to join with a new host list arrives after its host has returned to the previous list. */
+    LATE_LIST,
     /** Nodes come, go and vanish, and lose the database that arbitrates between them. */
     DATABASE,
     /** The cluster loses the database while a new node that cannot reach it tries to bootstrap. */
@@ -139,7 +141,11 @@ record Plan(
     }
 
     boolean hasElasticList() {
-      return this == UNLISTED || this == SURVIVORS || this == RELISTING || this == UNLISTED_LINKS;
+      return this == UNLISTED
+          || this == SURVIVORS
+          || this == RELISTING
+          || this == LATE_LIST
+          || this == UNLISTED_LINKS;
     }
 
     boolean hasDatabase() {
@@ -150,6 +156,7 @@ record Plan(
       return switch (this) {
         case SWAYED_SURVIVOR -> new Script.SwayedSurvivor();
         case STRAGGLERS -> new Script.Stragglers();
+        case LATE_LIST -> new Script.LateList();
         default -> Script.NONE;
       };
     }

@@ -62,6 +62,17 @@ final class PlanGenerator {
       case STORED -> stored(seed, random);
       case UNLISTED, SURVIVORS, RELISTING, DATABASE, CLAIMS, OUTAGE ->
         ElasticPlans.plan(seed, family, random);
+      case LATE_LIST ->
+        new Plan(
+            seed,
+            family,
+            4,
+            3,
+            false,
+            false,
+            NetworkConditions.RELIABLE,
+            Adversary.NONE,
+            List.of());
       case TIES -> ties(seed, random);
       case PODS -> pods(seed, random);
       case MOVES -> moves(seed, random);

@@ -1,12 +1,17 @@
 package io.supervised.engine.core;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Message;
 import io.supervised.engine.core.message.Message.Accept;
 import io.supervised.engine.core.message.Message.Commit;
 import io.supervised.engine.core.message.Message.Renew;
+import io.supervised.engine.core.message.Message.Seek;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +114,58 @@ interface Script {
         behind = new HashSet<>(base.ids());
         behind.remove(proposer.id());
       }
+    }
+  }
+
+  /**
+   * Host 1 has joined with a new list. Host 2 asks to do the same, but returns to the previous list before its request arrives. The request must
+   * not retire that list, because hosts 0 and 2 later bootstrap a cluster with it, while they cannot reach hosts 1 and 3.
+   */
+  final class LateList implements Script {
+
+    private static final List<Integer> PREVIOUS = List.of(0, 1, 2);
+    private static final List<Integer> NEXT = List.of(1, 2, 3);
+    private static final int WAVERING = 2;
+
+    private boolean begun;
+    private boolean holdsRequests;
+
+    @Override
+    public boolean onSend(World world, SimulatedProcess sender, Message message) {
+      if (!begun) {
+        begun = true;
+        schedule(world);
+      }
+      return holdsRequests && sender.host() == WAVERING && message instanceof Seek;
+    }
+
+    private void schedule(World world) {
+      world.after(400, () -> world.operator.relist(1, NEXT));
+      world.after(700, () -> {
+        holdsRequests = true;
+        // The others would ignore the request of a process that they have seen die.
+        world.network.cut((from, to) -> from == WAVERING || to == WAVERING);
+        world.operator.relist(WAVERING, NEXT);
+      });
+      world.after(800, () -> returnToPreviousList(world));
+      world.after(1_700, () -> world.stop(0));
+      world.after(2_000, () -> {
+        world.network.cut((from, to) -> from % 2 != to % 2);
+        holdsRequests = false;
+        world.operator.relist(0, PREVIOUS);
+      });
+    }
+
+    private static void returnToPreviousList(World world) {
+      Member asking = requireNonNull(world.processes[WAVERING]).state().self();
+      world.operator.relist(WAVERING, PREVIOUS);
+      world.network.cut((from, to) -> false);
+      world.after(
+          400,
+          () -> world.living().stream()
+              .filter(process -> process.host() != WAVERING)
+              .forEach(process ->
+                  process.deliverTo(process.id(), asking.id(), new Seek(asking, false))));
     }
   }
 }
