@@ -343,9 +343,9 @@ public final class Store {
   /** Makes {@link #close} also write what other nodes have not stored in a shared store. Must be called while the data grid runs. */
   public void prepareClose() {
     StoreWriter open = writer;
-    if (open != null && isShared()) {
+    if (open != null) {
       try {
-        open.synchronizeAtClose();
+        open.prepareClose();
       } catch (RuntimeException gridStopped) {
         StoreLog.LOG.debug("entries not read before shutdown", gridStopped);
       }

@@ -38,6 +38,8 @@ final class StoreSynchronizer {
   private final StoreBackoff retries = new StoreBackoff(StoreBackoff.SYNCHRONIZATION);
   private final AtomicBoolean repairDue = new AtomicBoolean();
 
+  private volatile boolean stopping;
+
   // confined to the caller of watch
   private long lastCheck = System.nanoTime();
   private int failedChecks;
@@ -53,6 +55,11 @@ final class StoreSynchronizer {
   /** Returns at once. Equal requests are coalesced. */
   void request(LocalEntries entries) {
     requested.add(entries);
+  }
+
+  /** The data grid is about to stop, after which its entries cannot be read. From now on, only {@link #runNow} tells of a failure. */
+  void prepareClose() {
+    stopping = true;
   }
 
   /** Checks the backend for lost changes once a second, also while a synchronization runs. */
@@ -106,7 +113,7 @@ final class StoreSynchronizer {
       repairDue.compareAndSet(false, repairing);
       requested.add(entries);
       retries.failed();
-      if (retries.isPersistent()) {
+      if (retries.isPersistent() && !stopping) {
         status.synchronizationFailed(FailureText.of(failure));
       }
     }

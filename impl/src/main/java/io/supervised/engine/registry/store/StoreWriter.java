@@ -227,8 +227,12 @@ final class StoreWriter implements CommitTargets.Storage {
     endRest();
   }
 
-  /** Takes a snapshot of all entries, for a last synchronization after the data grid has stopped. */
-  void synchronizeAtClose() {
+  /** The data grid is about to stop. For a shared backend, takes a snapshot of all entries for a last synchronization in {@link #close}. */
+  void prepareClose() {
+    synchronizer.prepareClose();
+    if (!backend.isShared()) {
+      return;
+    }
     LocalEntries snapshot = all.snapshot();
     lastEntries = new LocalEntries() {
       @Override

@@ -93,6 +93,47 @@ class StoreWriterTest {
     awaitProblems("store-internal-error");
   }
 
+  @Test
+  void a_synchronization_that_keeps_failing_is_reported() {
+    synchronizeUnreadableEntries();
+
+    awaitProblems("store-maintenance");
+    assertThat(log.with("SUPV01005")).hasSize(1);
+  }
+
+  @Test
+  void a_synchronization_that_fails_because_the_node_stops_is_not_reported() {
+    writer.prepareClose();
+
+    synchronizeUnreadableEntries();
+    writer.close();
+
+    assertThat(log.with("SUPV01005")).isEmpty();
+  }
+
+  @Test
+  void a_failure_of_the_last_synchronization_is_reported() {
+    writer.start(() -> {});
+    writer.prepareClose();
+    backend.unreadable = true;
+
+    writer.close();
+
+    assertThat(log.with("SUPV01005")).hasSize(1);
+  }
+
+  /** Returns once the failure counts as persistent. */
+  private void synchronizeUnreadableEntries() {
+    AtomicInteger attempts = new AtomicInteger();
+    writer.start(() -> {});
+    writer.follow();
+    writer.synchronize(action -> {
+      attempts.incrementAndGet();
+      throw new IllegalStateException("the data grid has stopped");
+    });
+    await().atMost(SOON).until(() -> attempts.get() > 4);
+  }
+
   enum BatchOutcome {
     SUCCEEDS,
     FAILS,
@@ -168,6 +209,7 @@ class StoreWriterTest {
   private static final class Backend implements StoreBackend {
     final Set<String> keys = ConcurrentHashMap.newKeySet();
     volatile boolean broken;
+    volatile boolean unreadable;
     volatile Runnable duringWrite = () -> {};
 
     @Override
@@ -191,7 +233,13 @@ class StoreWriterTest {
     }
 
     @Override
-    public void synchronize(LocalEntries entries, Consumer<EntryChange> missing) {}
+    public void synchronize(LocalEntries entries, Consumer<EntryChange> missing)
+        throws IOException {
+      if (unreadable) {
+        throw new IOException("unreadable");
+      }
+      entries.forEach((key, entry) -> missing.accept(EntryChange.write(key, entry)));
+    }
 
     @Override
     public boolean isStale() {
