@@ -64,12 +64,12 @@ record ModuleScenario(ServerCluster cluster, Server server) {
     awaitPorts(ports);
   }
 
-  /** For a server that does not reveal the modules of an EAR. */
+  /** For a server that does not reveal the modules of an EAR. A child that injects resources of its own module may fail to start there. */
   void awaitReportOfHiddenModules(ServerNode node) throws IOException {
     long ports = Ports.open(cluster.transportPort());
     try (Deployed application =
         new Deployed(cluster, node, cluster.archives().modules(server, false).ear())) {
-      application.awaitChildren("start");
+      application.await(List.of("library: start"));
       Starting.holds(() -> assertThat(node.said()).contains("SUPV07024"));
     }
     awaitPorts(ports);
