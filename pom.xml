@@ -663,6 +663,9 @@
                   <includes>
                     <include>io.supervised.*</include>
                   </includes>
+                  <excludes>
+                    <exclude>*LambdaResultTest?ProcessedOnAnotherPath</exclude>
+                  </excludes>
                 </configuration>
               </execution>
               <execution>

@@ -130,7 +130,7 @@ class LambdaResultTest {
         c -> (String) c.anything(),
         c -> c.add(yes() ? 1 : 2),
         c -> yes() ? c.cents() : c.add(1),
-        c -> yes() ? c.cents() : c.cents() * 2,
+        new ProcessedOnAnotherPath(),
         c -> switch (effects.get()) {
           case -1 -> c.owner();
           default -> c.anything();
@@ -224,6 +224,14 @@ class LambdaResultTest {
     @Override
     public Object on(Cart cart) {
       return cart.cents();
+    }
+  }
+
+  /** The profile {@code coverage} leaves it uninstrumented, because only their positions tell its two calls apart. */
+  class ProcessedOnAnotherPath implements Query {
+    @Override
+    public Object on(Cart cart) {
+      return yes() ? cart.cents() : cart.cents() * 2;
     }
   }
 
