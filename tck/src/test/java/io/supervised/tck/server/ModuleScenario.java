@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 record ModuleScenario(ServerCluster cluster, Server server) {
 
   private static final Pattern STEP = Pattern.compile("^(library|stock|shop|office|early): ");
+  private static final Pattern CHILD_OF_A_MODULE = Pattern.compile("'(stock|shop|office)Child'");
   private static final String BLOCKABLE = "early: session bean of a child";
 
   /** Work that runs before its WAR has started may lack the names of that module, but never gets those of another. */
@@ -25,6 +26,12 @@ record ModuleScenario(ServerCluster cluster, Server server) {
   /** Whether a line of a logbook is one that this scenario checks itself. */
   static boolean isOwn(String line) {
     return STEP.matcher(line).find();
+  }
+
+  /** Whether a line of the log is about a child that may lack its resources, because the server does not reveal its module. */
+  static boolean isOfHiddenModule(Server server, String line) {
+    return server.limits().containsKey(Check.MODULES)
+        && CHILD_OF_A_MODULE.matcher(line).find();
   }
 
   /** The children run on one node, are called from another, and continue there with their states. */

@@ -459,7 +459,7 @@ class ServerTest {
   @Shows(Check.LIFETIME)
   @Tag("restarts")
   void children_run_only_while_their_module_does() throws IOException {
-    Lifetimes.assertNoFailure(List.of(a, b));
+    Lifetimes.assertNoFailure(server, List.of(a, b));
     Lifetimes.assertRejoined(a, "module");
   }
 
