@@ -27,8 +27,8 @@ class OtherGridTest {
   private static final List<String> ARTIFACTS =
       List.of("infinispan-core", "infinispan-commons", "infinispan-counter-api");
 
-  /** The servers that repeat the exception of a failed deployment in their logs. */
-  private static final Pattern REPEATING = Pattern.compile("glassfish|liberty|payara.*");
+  /** The server logs the exception of a failed deployment, often several times. */
+  private static final Pattern FAILED_DEPLOYMENT = Pattern.compile("Exception.*SUPV02751");
 
   @Parameter
   @SuppressWarnings("NullAway.Init") // JUnit sets it
@@ -75,8 +75,7 @@ class OtherGridTest {
       assertThat(node.said().lines().filter(Pattern.compile(ids).asPredicate()))
           .isNotEmpty()
           .allMatch(line -> line.contains(OTHER))
-          .filteredOn(
-              line -> !(REPEATING.matcher(server.id()).matches() && line.contains("Exception")))
+          .filteredOn(FAILED_DEPLOYMENT.asPredicate().negate())
           .hasSizeLessThan(2);
     }
   }
