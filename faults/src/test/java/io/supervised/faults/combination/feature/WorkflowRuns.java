@@ -90,6 +90,8 @@ public final class WorkflowRuns implements Feature {
 
   @Override
   public Set<String> warnings() {
-    return Set.of("SUPV04304"); // a declined unit is recorded
+    return Set.of(
+        "SUPV04304", // a declined unit is recorded
+        "SUPV03523"); // or repeated, if its run is stopping
   }
 }

@@ -22,23 +22,54 @@ public final class CallDrain {
   private final long begun = System.nanoTime();
 
   /**
-   * Admits the calls on which the running ones may depend. Stops the children instead, and returns true, once each is
-   * idle or has used up its stop timeout.
+   * Admits the calls on which the running ones may depend. Stops the children instead, and returns true, once each has
+   * answered its calls or has used up its stop timeout.
    */
   public boolean tryStop(List<LiveChild> children, Runnable stop) {
     long elapsed = System.nanoTime() - begun;
     children.forEach(LiveChild::hold);
+    if (stopIfAnswered(children, elapsed, stop)) {
+      return true;
+    }
+    admitAwaitedCalls(children, elapsed);
+    return false;
+  }
+
+  /**
+   * A held reply counts, because that of a unit waits for its participants. The steps of a unit pass a hold, so the
+   * idle children pause until they have stopped.
+   */
+  private static boolean stopIfAnswered(List<LiveChild> children, long elapsed, Runnable stop) {
+    Set<LiveChild> paused = children.stream()
+        .filter(child -> child.mailbox().pauseIfIdle())
+        .collect(Collectors.toSet());
+    try {
+      List<LiveChild> awaited = children.stream()
+          .filter(child ->
+              child.hasRunPermit() && (!paused.contains(child) || child.calls().owesReplyFor(0)))
+          .toList();
+      if (awaited.stream().anyMatch(child -> elapsed < stopTimeoutNanos(child))) {
+        awaited.forEach(LiveChild::announceStop);
+        return false;
+      }
+      stop.run();
+      awaited.stream()
+          .filter(child -> child.calls().owesReplyFor(stopTimeoutNanos(child)))
+          .forEach(child -> child.end().expireStopTimeout());
+      return true;
+    } finally {
+      paused.forEach(child -> child.mailbox().leave());
+    }
+  }
+
+  private static long stopTimeoutNanos(LiveChild child) {
+    return child.plan().stopTimeout().toNanos();
+  }
+
+  private static void admitAwaitedCalls(List<LiveChild> children, long elapsed) {
     List<LiveChild> busy = children.stream()
         .filter(child -> child.hasRunPermit() && child.calls().isBusyFor(0))
         .toList();
-    if (busy.stream().allMatch(child -> child.plan().stopTimeout().toNanos() <= elapsed)) {
-      stop.run();
-      busy.stream()
-          .filter(child -> child.calls().isBusyFor(child.plan().stopTimeout().toNanos()))
-          .forEach(child -> child.end().expireStopTimeout());
-      return true;
-    }
-    busy.forEach(LiveChild::announceStop);
     Set<String> callers =
         busy.stream().map(child -> child.plan().name()).collect(Collectors.toSet());
     // The thresholds rise, or the admitted calls could keep admitting further ones.
@@ -55,7 +86,6 @@ public final class CallDrain {
           .findFirst()
           .ifPresent(call -> child.mailbox().admit(call.mayOvertake() ? call : held.get(0)));
     }
-    return false;
   }
 
   private static boolean isAnyBusyFor(List<LiveChild> children, long nanos) {

@@ -534,6 +534,13 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
 
   // ---- at the end
 
+  /** Whether a running call, a returned stage or a held reply has been unanswered for at least the given time. */
+  boolean owesReplyFor(long nanos) {
+    return running.hasRunningFor(nanos)
+        || results.hasPendingFor(nanos)
+        || results.holdsRepliesFor(nanos);
+  }
+
   /** Waits for the running calls, and for returned stages for as long as the condition holds. */
   void awaitEnd(BooleanSupplier awaitStages) throws InterruptedException {
     mailbox.awaitIdle();

@@ -19,6 +19,9 @@ public final class AsyncResults {
 
   private int heldReplies;
 
+  /** Since when it has held replies without interruption. */
+  private long heldSince;
+
   public void add(CompletionStage<?> result) {
     // A minimal stage, as from completedStage(), throws from isDone().
     if (result instanceof CompletableFuture<?> future
@@ -43,10 +46,18 @@ public final class AsyncResults {
     }
   }
 
-  /** Counts a reply that waits for replication after the turn of its call. */
+  /** Counts a reply that waits after the turn of its call, for replication or for the participants of a unit. */
   public synchronized void countHeld(int change) {
+    if (heldReplies == 0) {
+      heldSince = System.nanoTime();
+    }
     heldReplies += change;
     assert heldReplies >= 0;
+  }
+
+  /** Whether it has held replies for at least the given time. */
+  public synchronized boolean holdsRepliesFor(long nanos) {
+    return heldReplies > 0 && System.nanoTime() - heldSince >= nanos;
   }
 
   private synchronized boolean hasPending() {

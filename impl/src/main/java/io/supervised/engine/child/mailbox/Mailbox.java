@@ -391,6 +391,13 @@ public final class Mailbox {
     return free;
   }
 
+  /** Takes the turn if nothing runs, even during a hold, so that nothing begins until {@link #leave}. */
+  public synchronized boolean pauseIfIdle() {
+    boolean idle = !isBusy();
+    busy |= idle;
+    return idle;
+  }
+
   public void leave() {
     if (!tryReleaseThread()) {
       scheduleDrain();

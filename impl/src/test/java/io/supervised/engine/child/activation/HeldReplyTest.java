@@ -98,6 +98,54 @@ class HeldReplyTest {
   }
 
   @Test
+  void a_closing_segment_waits_for_a_held_reply() {
+    start(Hot.class, () -> new Hot(fixture));
+    List<LiveChild> children = holdReply();
+    CallDrain drain = new CallDrain();
+    assertThat(drain.tryStop(children, fixture::stop)).isFalse();
+
+    replicated.complete(true);
+
+    await().atMost(SOON).until(() -> drain.tryStop(children, fixture::stop));
+    eventually("add: [0]", "ended as asked");
+  }
+
+  @Test
+  void a_closing_segment_stops_without_a_reply_that_outlasts_the_stop_timeout() {
+    start(Hot.class, () -> new Hot(fixture));
+    List<LiveChild> children = holdReply();
+    CallDrain drain = new CallDrain();
+
+    await().atMost(SOON).until(() -> drain.tryStop(children, fixture::stop));
+
+    eventually("ended as asked");
+    assertThat(fixture.events).doesNotContain("add: [0]");
+  }
+
+  @Test
+  void no_step_of_a_unit_begins_between_the_last_check_and_the_stop() {
+    start(Plain.class, Plain::new);
+    LiveChild child = fixture.running();
+    CallDrain drain = new CallDrain();
+    Runnable stop = () -> {
+      assertThat(child.mailbox().enterToSettle()).isFalse();
+      fixture.stop();
+    };
+
+    await().atMost(SOON).until(() -> drain.tryStop(List.of(child), stop));
+
+    eventually("ended as asked");
+  }
+
+  /** Returns the child once its mailbox is idle. */
+  private List<LiveChild> holdReply() {
+    fixture.begin("add");
+    fixture.awaitEvents("started", "kept");
+    await().atMost(SOON).until(() -> !fixture.activation().mailbox().isBusy());
+    return List.of(fixture.activation());
+  }
+
+  @Test
   void no_reply_reveals_a_state_whose_write_has_failed() {
     start(Hot.class, () -> new Hot(fixture));
     fixture.begin("add");
