@@ -3,13 +3,18 @@ package io.supervised.engine.child.executor;
 import io.supervised.engine.base.thread.DaemonThreads;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Stream;
 
 /** The kind of threads on which the code of children runs. */
 public enum ThreadKind {
 
-  /** Virtual threads from Java 24 on, where a monitor does not pin them to their carrier; otherwise platform threads. */
+  /**
+   * Virtual threads from Java 24 on, where a monitor does not pin them to their carrier, if the application's class
+   * loader and its parents are parallel capable; otherwise platform threads.
+   */
   AUTO,
 
   PLATFORM,
@@ -25,8 +30,18 @@ public enum ThreadKind {
     return this != VIRTUAL || Runtime.version().feature() >= VIRTUAL_SINCE;
   }
 
-  private boolean isVirtual() {
-    return this == VIRTUAL || (this == AUTO && Runtime.version().feature() >= NO_PINNING);
+  private boolean isVirtual(ClassLoader loader) {
+    return this == VIRTUAL
+        || (this == AUTO && Runtime.version().feature() >= NO_PINNING && loadsInParallel(loader));
+  }
+
+  /**
+   * Class loading still pins a virtual thread. The threads that wait for a loader with a single lock can thus take all
+   * carriers, so that the holder of that lock never runs again.
+   */
+  private static boolean loadsInParallel(ClassLoader loader) {
+    return Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent)
+        .allMatch(ClassLoader::isRegisteredAsParallelCapable);
   }
 
   /**
@@ -39,7 +54,7 @@ public enum ThreadKind {
 
   /** Returns a factory of unstarted threads with the application's class loader. */
   ThreadMaker maker(ClassLoader loader) {
-    Optional<ThreadFactory> virtual = isVirtual() ? virtual() : Optional.empty();
+    Optional<ThreadFactory> virtual = isVirtual(loader) ? virtual() : Optional.empty();
     return (name, task) -> {
       Thread thread = virtual.orElse(Thread::new).newThread(DaemonThreads.releasing(task));
       thread.setName(name);
