@@ -102,7 +102,7 @@ public final class SharedDatabase {
 
   /** Whether the database has the only copy of passivated children, so that every member must use it. */
   public boolean isSoleCopy(Duration limit) throws Exception {
-    return soleCopy.isPresent() && transactions.within(limit, soleCopy.get());
+    return soleCopy.isPresent() && forProof(limit, soleCopy.get());
   }
 
   static boolean isInProcess(String url) {
@@ -112,7 +112,7 @@ public final class SharedDatabase {
   /** Commits a new mark and returns it. No copy of the database that was made before contains it. */
   public String writeMark(Duration limit) throws Exception {
     String mark = "#proof-" + UUID.randomUUID();
-    return transactions.within(limit, connection -> {
+    return forProof(limit, connection -> {
       try (PreparedStatement insert = connection.prepareStatement(role.insertMark())) {
         insert.setString(1, mark);
         if (role == DatabaseRole.STORE) {
@@ -126,15 +126,20 @@ public final class SharedDatabase {
   }
 
   public boolean hasMark(String mark, Duration limit) throws Exception {
-    return transactions.within(
+    return forProof(
         limit, connection -> Statements.exists(connection, "SELECT 1" + role.fromMark(), mark));
   }
 
   public void removeMark(String mark, Duration limit) throws Exception {
-    transactions.withoutSetup(limit, connection -> {
+    TransactionRunner.repeatingOnConflict(() -> transactions.withoutSetup(limit, connection -> {
       Statements.update(connection, "DELETE" + role.fromMark(), mark);
       connection.commit();
       return true;
-    });
+    }));
+  }
+
+  /** A failure would end the start of a node, so a conflict with the running nodes must not count as one. */
+  private <V> V forProof(Duration limit, TransactionRunner.Work<V> work) throws Exception {
+    return TransactionRunner.repeatingOnConflict(() -> transactions.within(limit, work));
   }
 }

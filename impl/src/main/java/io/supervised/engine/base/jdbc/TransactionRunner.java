@@ -19,6 +19,8 @@ public final class TransactionRunner {
   private static final String NO_CONNECTION =
       "the data source provides no connection: the database is stopped or unreachable, or the pool is exhausted";
 
+  private static final int ATTEMPTS = 20;
+
   private final Set<Cancellation> connecting = ConcurrentHashMap.newKeySet();
   private final Supplier<DataSource> dataSource;
   private final TableDefinition table;
@@ -41,6 +43,24 @@ public final class TransactionRunner {
   @FunctionalInterface
   public interface Work<V> {
     V on(Connection connection) throws SQLException, IOException;
+  }
+
+  /**
+   * Runs a step, and repeats it if the database {@linkplain SqlErrors#isRolledBack rolls it back} because of a conflict. Even a
+   * transaction on a row of its own can lose a deadlock: on MariaDB and MySQL, to a statement that creates an index.
+   *
+   * @throws Exception any other failure of the step, or its conflict in the last of 20 attempts
+   */
+  public static <V> V repeatingOnConflict(Callable<V> step) throws Exception {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return step.call();
+      } catch (SQLException failed) {
+        if (attempt == ATTEMPTS || !SqlErrors.isRolledBack(failed)) {
+          throw failed;
+        }
+      }
+    }
   }
 
   /**

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.jdbc.Statements;
+import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.peer.PeerEvents;
@@ -19,6 +21,8 @@ import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Message;
 import io.supervised.engine.core.message.Time;
+import io.supervised.engine.registry.store.Intercepted;
+import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -30,9 +34,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -112,6 +119,83 @@ class DatabaseProofTest {
 
     assertThatThrownBy(answering(DatabaseRole.STORE, DOWN)::join)
         .hasMessageContainingAll("SUPV04503", "the database is down");
+  }
+
+  /** The statement of the index waits for the transaction of the mark, whose insert then waits for that statement. */
+  @Test
+  @Tag("processes")
+  void a_node_joins_while_a_member_indexes_the_table() throws Exception {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.MARIADB);
+        Connection member = server.connect();
+        Connection observer = server.connect()) {
+      member.setAutoCommit(false);
+      Tables.ENTRY.createIfMissing(member);
+      member.setAutoCommit(true);
+      FutureTask<Void> indexing = new FutureTask<>(() -> {
+        Statements.execute(member, "CREATE INDEX by_cluster ON supervised_entry (cluster_name)");
+        return null;
+      });
+      AtomicInteger inserts = new AtomicInteger();
+      DataSource contended =
+          Intercepted.of(DataSource.class, server.source(), (operation, arguments, real) -> {
+            if (operation.getName().equals("prepareStatement")
+                && arguments[0].toString().startsWith("INSERT")
+                && inserts.incrementAndGet() == 1) {
+              new Thread(indexing).start();
+              await().atMost(SOON).until(() -> awaitsTableLock(observer));
+            }
+            return real.proceed();
+          });
+      answering(DatabaseRole.STORE, server.source()).join();
+
+      answering(DatabaseRole.STORE, contended).join();
+
+      assertThat(indexing).succeedsWithin(SOON);
+      assertThat(inserts).hasValueGreaterThan(1);
+    }
+  }
+
+  private static boolean awaitsTableLock(Connection observer) throws SQLException {
+    return Statements.exists(
+        observer,
+        "SELECT 1 FROM information_schema.processlist WHERE state = ?",
+        "Waiting for table metadata lock");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_deadlock_in_any_statement_of_a_proof_changes_no_result(DatabaseRole role)
+      throws Exception {
+    AtomicInteger untilDeadlock = new AtomicInteger();
+    BooleanSupplier deadlocks = () -> untilDeadlock.decrementAndGet() == 0;
+    answering(role, deadlocking(ours, deadlocks)).join();
+    Prover right = answering(role, deadlocking(ours, deadlocks));
+    right.join();
+    Prover wrong = answering(role, deadlocking(other, deadlocks));
+
+    for (int victim = 1; untilDeadlock.get() <= 0; victim++) {
+      untilDeadlock.set(victim);
+      right.join();
+      assertThatThrownBy(wrong::join).hasMessageContainingAll("SUPV04502", "'n0'", "'n1'");
+      assertThat(List.of(rows(ours, role), rows(other, role))).containsOnly(0);
+    }
+  }
+
+  @Test
+  void a_node_whose_mark_always_deadlocks_is_refused() throws Exception {
+    answering(DatabaseRole.STORE, ours.source()).join();
+
+    assertThatThrownBy(answering(DatabaseRole.STORE, deadlocking(ours, () -> true))::join)
+        .hasMessageContainingAll("SUPV04503", "Deadlock found");
+  }
+
+  private static DataSource deadlocking(TestDatabase database, BooleanSupplier now) {
+    return Intercepted.of(DataSource.class, database.source(), (operation, arguments, real) -> {
+      if (operation.getName().startsWith("execute") && now.getAsBoolean()) {
+        throw new SQLException("Deadlock found", "40001");
+      }
+      return real.proceed();
+    });
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.supervised.engine.registry.store.table;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.base.jdbc.Statements;
 import io.supervised.engine.base.jdbc.TableDefinition;
 import io.supervised.engine.base.jdbc.TransactionRunner;
@@ -325,16 +324,12 @@ public final class TableBackend implements StoreBackend {
 
   /** Runs a step of the startup, which fails if the database is unusable. A step that conflicts with the running nodes is repeated. */
   public static <V> V starting(Callable<V> step) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return step.call();
-      } catch (StartupException clear) {
-        throw clear;
-      } catch (Exception unusable) {
-        if (attempt == ReservedRowUpdate.ATTEMPTS || !SqlErrors.isRolledBack(unusable)) {
-          throw StoreLog.LOG.noDatabase(FailureText.of(unusable), unusable);
-        }
-      }
+    try {
+      return TransactionRunner.repeatingOnConflict(step);
+    } catch (StartupException clear) {
+      throw clear;
+    } catch (Exception unusable) {
+      throw StoreLog.LOG.noDatabase(FailureText.of(unusable), unusable);
     }
   }
 }
