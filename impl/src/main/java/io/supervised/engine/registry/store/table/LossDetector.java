@@ -220,9 +220,15 @@ final class LossDetector {
     return markPending;
   }
 
-  /** Records a loss that this node has detected, for the other nodes. The stamp is a new one. */
+  /**
+   * Records a loss that this node has detected, for the other nodes. The stamp is a new one. Does nothing if the reading before the write
+   * shows that an operator has accepted the loss meanwhile.
+   */
   void mark(Connection connection, Stamp stamp) throws SQLException {
-    replaceFloor(connection, LOST + stamp);
+    String lost = LOST + stamp;
+    if (write(connection, stored -> isMarkPending() ? Optional.of(lost) : Optional.empty())) {
+      floorReplaced();
+    }
   }
 
   /** Makes the loss of a stamp a loss of rows. Leaves an unaccepted loss marked. */
@@ -232,35 +238,34 @@ final class LossDetector {
         connection,
         stored -> stored != null
                 && (stored.startsWith(LOST) || Stamp.parse(stored).number() >= stamp.number())
-            ? stored
-            : stamp.toString());
+            ? Optional.empty()
+            : Optional.of(stamp.toString()));
   }
 
   /** Ends a marked loss. The stamp is a new one. */
   void accept(Connection connection, Stamp stamp) throws SQLException {
-    replaceFloor(connection, stamp.toString());
+    write(connection, stored -> Optional.of(stamp.toString()));
+    floorReplaced();
     read(connection, List.of());
   }
 
-  private void replaceFloor(Connection connection, String next) throws SQLException {
-    write(connection, stored -> next);
-    synchronized (this) {
-      changes++;
-      markPending = false;
-    }
+  private synchronized void floorReplaced() {
+    changes++;
+    markPending = false;
   }
 
-  private void write(Connection connection, Function<@Nullable String, String> update)
+  /** Returns true once the floor is what the function asks for, and false once the function asks for nothing. */
+  private boolean write(Connection connection, Function<@Nullable String, Optional<String>> update)
       throws SQLException {
     RowStatements statements = RowStatements.own(EntryTable.BOOKKEEPING, connection);
-    ReservedRowUpdate.repeat("floor", () -> {
+    return ReservedRowUpdate.repeat("floor", () -> {
       String stored = read(connection, List.of()).floor();
-      String next = update.apply(stored);
-      if (next.equals(stored)) {
-        return Optional.of(next);
+      Optional<String> next = update.apply(stored);
+      if (next.isEmpty() || next.get().equals(stored)) {
+        return Optional.of(next.isPresent());
       }
       var unused = statements.replace( // the next reading shows the outcome
-          row(floorId, floorKey, next), stored);
+          row(floorId, floorKey, next.get()), stored);
       return Optional.empty();
     });
   }
