@@ -12,6 +12,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.engine.admin.Chromium;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.TableCopy;
@@ -116,6 +117,9 @@ class StoreReportsTest {
   void a_failed_lookup_names_no_bean_and_is_no_problem_after_the_outage() {
     ClusterSupervisor node = start("shop");
     archive(node, "cart-1");
+    await() // while the holder remembers the name, a call needs no lookup
+        .atMost(SOON)
+        .until(() -> RegistryInspector.isUnresolved(node.slot.current().orElseThrow(), "cart-1"));
     outage = true;
 
     await().atMost(SOON).untilAsserted(() -> {
