@@ -33,8 +33,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The previous release, 0.1.0-M7, and the folder into which .ci/build-previous builds it -->
-    <previous.commit>0b7fe460ee171d2c5f9d20e85147667a5cf409e5</previous.commit>
+    <!-- The previous release, 0.1.0-M8, and the folder into which .ci/build-previous builds it -->
+    <previous.commit>b355b744aab1d912b3ee2eeb907228024693a26d</previous.commit>
     <previous.jars>.previous-release/${previous.commit}</previous.jars>
 
     <!-- what users get -->

@@ -53,13 +53,13 @@ class TransportReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3", "4", "5"})
+  @ValueSource(strings = {"1", "2", "3", "4", "5", "6"})
   void an_obsolete_format_level_is_accepted_as_the_baseline_with_a_warning(String level) {
     values.put("supervised.transport.data-source", "shop");
     values.put("supervised.cluster.format-level", level);
     LogCapture log = new LogCapture();
     try {
-      assertThat(reader.node().ownership().formatLevel()).isEqualTo(6);
+      assertThat(reader.node().ownership().formatLevel()).isEqualTo(7);
       assertThat(log.with("SUPV01210")).isNotEmpty();
     } finally {
       log.close();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lookups keep the results that they had before they joined units of work. */
 @ParameterizedClass
-@ValueSource(ints = {6, 7})
+@ValueSource(ints = 7)
 class LookupLimitsTest {
 
   /** At format level 6, each lookup takes a lock. */

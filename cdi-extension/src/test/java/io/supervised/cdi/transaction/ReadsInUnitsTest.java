@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("gate")
 @Tag("proves:units")
 @ParameterizedClass
-@ValueSource(ints = {6, 7})
+@ValueSource(ints = 7)
 class ReadsInUnitsTest {
 
   private static final Map<String, Consumer<Account>> BODIES = new ConcurrentHashMap<>();

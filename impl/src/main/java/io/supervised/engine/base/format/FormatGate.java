@@ -10,10 +10,10 @@ package io.supervised.engine.base.format;
 @FunctionalInterface
 public interface FormatGate {
   /** The lowest level with which this release forms a cluster: that of the previous release. */
-  int BASELINE = 6;
+  int BASELINE = 7;
 
   /** The level of this release. A format names its own level, never this constant. */
-  int CURRENT = 7;
+  int CURRENT = 8;
 
   int level();
 
