@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateWriter;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * @param arguments reads its start arguments; may throw {@link io.supervised.SerializationException}
  * @param stopTimeout how long it may take to stop
  * @param state reads and writes its replicated state
- * @param ticks the time up to which the ticks of its {@link CronMethod}s have run, by method
+ * @param ticks reads the current ticks of its entry: the time up to which those of each {@link CronMethod} are over, and each {@link JobPause}
  * @param existsByState whether it is an entity that exists only once a {@code @Creates} method or a unit of work has written its state
  * @param usedUntil a time after which earlier activations have not been used, in epoch milliseconds; {@link Long#MAX_VALUE} if none is known
  * @param replacedAt when it has replaced an earlier child of its name, in epoch milliseconds; negative unless recent
@@ -34,7 +35,7 @@ public record ChildPlan(
     Supplier<List<Object>> arguments,
     Duration stopTimeout,
     StateWriter state,
-    Map<String, Instant> ticks,
+    Supplier<Map<String, Instant>> ticks,
     boolean existsByState,
     long usedUntil,
     long replacedAt) {

@@ -257,7 +257,7 @@ public final class Activation {
             record.spec(),
             next,
             startId,
-            record.ticks(),
+            record::ticks,
             record.hasState(),
             record.usedUntil(),
             context.replacedAt(decision.entry()),

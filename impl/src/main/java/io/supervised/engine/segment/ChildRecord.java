@@ -41,7 +41,7 @@ final class ChildRecord {
   private final GroupMembership group;
   private final RestartLimiter restarts = new RestartLimiter();
   private StoredSpec spec;
-  private Map<String, Instant> ticks = Map.of();
+  private volatile Map<String, Instant> ticks = Map.of();
   private MoveHistory moveHistory = MoveHistory.NONE;
   private KnownMembers members = KnownMembers.NONE;
   private RecentTerminations terminations = RecentTerminations.NONE;
@@ -120,7 +120,7 @@ final class ChildRecord {
     return group;
   }
 
-  /** The time of the last cron tick that has run, by method. */
+  /** The time of the last cron tick of each method, and the pauses. For any thread. */
   Map<String, Instant> ticks() {
     return ticks;
   }

@@ -6,6 +6,7 @@ import io.supervised.engine.registry.StoredSpec;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index number among its bean's instances, from 0
  * @param startId operation by which it was started, zero if its bean declares it
- * @param ticks the time of the last cron tick that has run, by method
+ * @param ticks as in its {@code ChildPlan}; for any thread
  * @param hasState whether the store is known to have a state of the child
  * @param usedUntil as in the history of its entry
  * @param replacedAt as in its {@code ChildPlan}
@@ -27,7 +28,7 @@ public record StartRequest(
     StoredSpec spec,
     Token token,
     UUID startId,
-    Map<String, Instant> ticks,
+    Supplier<Map<String, Instant>> ticks,
     boolean hasState,
     long usedUntil,
     long replacedAt,

@@ -297,7 +297,7 @@ public final class SegmentFixture implements PlainSegmentServices {
       throw new AssertionError(child + " is started with " + token + " after " + before);
     }
     trace.add("start " + child + " " + argument(request.spec()));
-    ticks = request.ticks();
+    ticks = request.ticks().get();
     startId = request.startId();
     index = request.index();
     segment.started(child, token);

@@ -44,7 +44,7 @@ final class CronTimer implements Delivery {
   }
 
   private Instant firstMissable(Instant now, Instant deployed) {
-    Instant last = method.lastTick(child.plan().ticks(), deployed).orElse(null);
+    Instant last = method.lastTick(child.plan().ticks().get(), deployed).orElse(null);
     if (last == null) {
       var unused = child.recordTick(method.tickKey(), now); // from here on ticks can be missed
       return now;
@@ -80,6 +80,11 @@ final class CronTimer implements Delivery {
       ChildLog.LOG.clockWasAhead(method.name(), child.plan().name(), lastTick, now);
       var unused = child.recordTick(method.tickKey(), now);
       lastTick = now;
+    }
+    // Resuming a paused method records a tick, which drops one that still waits for its turn.
+    Instant recorded = child.plan().ticks().get().getOrDefault(method.name(), lastTick);
+    if (recorded.isAfter(lastTick) && CronMethod.isPlausibleTick(recorded, now)) {
+      lastTick = recorded;
     }
     return lastTick;
   }

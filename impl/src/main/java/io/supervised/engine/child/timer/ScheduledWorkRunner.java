@@ -3,6 +3,7 @@ package io.supervised.engine.child.timer;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.child.mailbox.CallChains;
 import java.lang.reflect.InvocationTargetException;
@@ -30,9 +31,17 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     };
   }
 
-  /** The run of an {@code @Every} or {@code @Cron} method. */
+  /**
+   * The scheduled run of an {@code @Every} or {@code @Cron} method. A paused method keeps its schedule and its turns, and only the
+   * invocation is left out, so that a pause lets no entity expire.
+   */
   Work job(Method method) {
-    return monitored(method.getName(), jobs.recorded(child, method, run -> {}));
+    Work run = monitored(method.getName(), jobs.recorded(child, method, result -> {}));
+    return instance -> {
+      if (JobPause.since(child.plan().ticks().get(), method.getName()).isEmpty()) {
+        run.runOn(instance);
+      }
+    };
   }
 
   void execute(Work work, Instance instance) {

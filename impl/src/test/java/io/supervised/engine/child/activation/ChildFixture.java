@@ -138,7 +138,7 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
         () -> List.of("EUR"),
         STOP_TIMEOUT,
         this,
-        ticks,
+        () -> ticks,
         false,
         Long.MAX_VALUE,
         -1);

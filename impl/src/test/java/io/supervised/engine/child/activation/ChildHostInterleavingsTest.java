@@ -104,18 +104,7 @@ class ChildHostInterleavingsTest {
 
     private static ChildPlan plan(Duration stopTimeout) {
       return new ChildPlan(
-          "child",
-          "",
-          0,
-          BEAN,
-          0,
-          List::of,
-          stopTimeout,
-          null,
-          Map.of(),
-          false,
-          Long.MAX_VALUE,
-          -1);
+          "child", "", 0, BEAN, 0, List::of, stopTimeout, null, Map::of, false, Long.MAX_VALUE, -1);
     }
 
     private static Token token(long grant) {

@@ -9,6 +9,7 @@ import io.supervised.engine.child.activation.ChildFixture;
 import io.supervised.engine.child.activation.ManualScheduler;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
 import java.lang.reflect.Method;
@@ -18,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -124,6 +126,33 @@ class CronTimerTest {
       advance(ONE_MINUTE, fixture); // the timer reads the clock again within this time
       advance(PERIOD, fixture);
       assertThat(runs).isNotEmpty();
+    }
+  }
+
+  @Test
+  void a_paused_method_runs_no_tick_until_it_is_resumed() {
+    Map<String, Instant> ticks = new ConcurrentHashMap<>(lastRun(Duration.ofDays(-2)));
+    ticks.put(JobPause.tickKey("tick"), time.instant());
+    try (ChildFixture fixture = started(OFTEN, Missed.RUN_ONCE, ticks)) {
+      advance(Duration.ZERO, fixture);
+      advance(PERIOD, fixture);
+      assertThat(runs).isEmpty();
+      ticks.remove(JobPause.tickKey("tick"));
+      advance(PERIOD, fixture);
+      assertThat(runs).hasSize(1);
+    }
+  }
+
+  @Test
+  void a_due_tick_is_dropped_when_the_entry_gets_a_later_one() {
+    Map<String, Instant> ticks = new ConcurrentHashMap<>(lastRun(Duration.ofDays(-2)));
+    try (ChildFixture fixture = started(LATE, Missed.RUN_ONCE, ticks)) {
+      ticks.putAll(lastRun(Duration.ZERO));
+      advance(Duration.ZERO, fixture);
+      advance(ALMOST_AN_HOUR, fixture);
+      assertThat(runs).isEmpty();
+      advance(ONE_MINUTE, fixture);
+      assertThat(runs).hasSize(1);
     }
   }
 

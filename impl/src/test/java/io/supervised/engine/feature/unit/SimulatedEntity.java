@@ -184,7 +184,7 @@ final class SimulatedEntity {
               List::of,
               Duration.ofDays(1),
               this,
-              Map.of(),
+              Map::of,
               true,
               Long.MAX_VALUE,
               -1),
