@@ -53,8 +53,7 @@ final class AdminWiring {
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     NodeWiring parts = node.parts();
-    ClusterOperator operator =
-        new ClusterOperator(local, parts.survey, parts.names, parts.lookup, parts.formats);
+    ClusterOperator operator = new ClusterOperator(local, parts.survey, parts.names, parts.lookup);
     Supplier<FormatReport> formats =
         () -> FormatReport.of(parts.formats, parts.loop.state().members());
     AdminContext context = new AdminContext(

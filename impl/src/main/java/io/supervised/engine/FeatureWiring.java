@@ -43,7 +43,6 @@ final class FeatureWiring {
         parts.host,
         parts.threads,
         parts.calls.router(),
-        parts.formats,
         parts.operations,
         parts.registrars,
         claims,

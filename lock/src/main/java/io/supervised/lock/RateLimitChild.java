@@ -45,9 +45,6 @@ public class RateLimitChild {
   /** The name and the message of the only reminder. */
   private static final String END = "end";
 
-  /** A node of a lower format level has no method for the reminder. */
-  private static final int REMINDER_LEVEL = 7;
-
   /** A number of permits, of which the last was granted at that time since 1970. */
   record Grants(long time, int count) {}
 
@@ -97,12 +94,10 @@ public class RateLimitChild {
     return delay;
   }
 
-  /** If the limit is passivated without the reminder, the node activates it again once the level allows one. */
+  /** The node activates a limit that an earlier release has passivated without the reminder. */
   @AfterRestore
   void scheduleEnd() {
-    if (supervisor.currentActivation().orElseThrow().formatLevel() >= REMINDER_LEVEL) {
-      self.remind(END, Duration.ofNanos(byPeriod.isEmpty() ? LINGER : untilEnd()), END);
-    }
+    self.remind(END, Duration.ofNanos(byPeriod.isEmpty() ? LINGER : untilEnd()), END);
   }
 
   /** A request that arrives during the termination waits, and then reaches a new limit. */

@@ -3,8 +3,6 @@ package io.supervised.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildContext;
-import io.supervised.Supervisor;
-import io.supervised.spi.ChildActivation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -12,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
@@ -29,7 +26,6 @@ class RateLimitChildTest {
 
   private final RateLimitChild limit = new RateLimitChild();
   private final List<List<Object>> reminders = new ArrayList<>();
-  private int formatLevel;
   private long now;
 
   @SuppressWarnings("UnnecessaryAssignment") // there is no container
@@ -39,10 +35,6 @@ class RateLimitChildTest {
         (proxy, method, arguments) -> method.getName().equals("remind")
             ? reminders.add(List.of(arguments))
             : Instant.parse("2030-01-01T00:00:00Z").plusNanos(now));
-    ChildActivation activation =
-        stub(ChildActivation.class, (proxy, method, arguments) -> formatLevel);
-    limit.supervisor =
-        stub(Supervisor.class, (proxy, method, arguments) -> Optional.of(activation));
   }
 
   private static <T> T stub(Class<T> type, InvocationHandler answers) {
@@ -50,13 +42,8 @@ class RateLimitChildTest {
   }
 
   @Test
-  void the_reminder_is_set_only_if_all_members_can_receive_it() {
-    formatLevel = 6;
-    limit.scheduleEnd();
+  void a_restored_limit_sets_the_reminder_for_its_end() {
     assertThat(limit.acquire(1, SECOND)).isZero();
-    assertThat(reminders).isEmpty();
-
-    formatLevel = 7;
     limit.scheduleEnd();
     assertThat(reminders).containsExactly(List.of("end", Duration.ofSeconds(61), "end"));
   }

@@ -45,9 +45,6 @@ final class RunDriver {
   private static final long MIN_RECHECK_MILLIS = 1_000;
   private static final long MAX_RECHECK_MILLIS = 300_000;
 
-  /** An older node would retain {@link Journal#handedOff} while it begins the call. */
-  private static final int HAND_OFF_LEVEL = 7;
-
   /** After this time, a stuck run is reported again if a node of an earlier release has discarded its parked reminder. */
   private static final Duration REPORT_PERIOD = Duration.ofDays(1);
 
@@ -108,10 +105,7 @@ final class RunDriver {
   /** Ends an activation that moves or is passivated. */
   void handOff(Journal journal) {
     Operation pending = journal.pending();
-    journal.handedOff = pending != null
-        && pending.kind == Kind.CALL
-        && inDoubt(journal) == null
-        && activation.formatLevel() >= HAND_OFF_LEVEL;
+    journal.handedOff = pending != null && pending.kind == Kind.CALL && inDoubt(journal) == null;
   }
 
   /** Throws if the turn is to be rolled back. */

@@ -3,7 +3,6 @@ package io.supervised.workflow;
 import io.supervised.ChildContext;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.ValueCodec;
@@ -133,7 +132,6 @@ final class SimulatedRun {
       case "now" -> now;
       case "id", "name" -> journal == null ? "run" : journal.run.toString();
       case "isActive", "awaitCommittedUnits", "cancelReminder" -> true;
-      case "formatLevel" -> FormatGate.CURRENT;
       case "child", "parkReminder" -> null;
       case "sendReliably" -> mail.add((RunMail) arguments[1]);
       case "read" ->

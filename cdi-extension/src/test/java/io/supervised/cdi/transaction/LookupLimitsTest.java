@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -25,12 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lookups keep the results that they had before they joined units of work. */
 @ParameterizedClass
-@ValueSource(ints = 7)
+@ValueSource(booleans = {false, true})
 class LookupLimitsTest {
 
-  /** At format level 6, each lookup takes a lock. */
+  /** Whether the lookups take locks, as they do after failed checks. */
   @Parameter
-  int level;
+  boolean locks;
 
   @SupervisedEntity(passivateAfter = "1s", expireAfter = "1h")
   static class Hold {
@@ -53,15 +54,19 @@ class LookupLimitsTest {
   private Application node;
   private Entities<Hold> holds;
 
-  private Desk start() {
+  @BeforeEach
+  void start() {
     node = Application.start(
         TestPorts.draw(),
-        Map.of(
-            "supervised.segments", "4", "supervised.cluster.format-level", String.valueOf(level)),
+        Map.of("supervised.segments", "4"),
         Hold.class,
-        Desk.class);
+        Desk.class,
+        FailedChecks.Decoy.class);
     holds = node.supervisor().entities(Hold.class);
-    return node.get(Desk.class);
+  }
+
+  private void inUnit(Runnable body) {
+    node.get(Desk.class).run(locks ? FailedChecks.before(node, body) : body);
   }
 
   @AfterEach
@@ -71,28 +76,29 @@ class LookupLimitsTest {
 
   @Test
   void lookups_do_not_count_towards_the_limit_of_calls() {
-    start().run(() -> {
-      assertThat(IntStream.range(0, UnitOfWork.MAX_ENTITIES + 10))
-          .allMatch(id -> holds.ifExists(id).isEmpty());
+    int count = UnitOfWork.MAX_ENTITIES + 10;
+    IntStream.range(0, count).forEach(id -> holds.get(id).add());
+    inUnit(() -> {
+      assertThat(IntStream.range(0, count)).allMatch(id -> holds.ifExists(id).isPresent());
+      assertThat(holds.ifExists("absent")).isEmpty();
       holds.get("last").add();
     });
-    assertThat(holds.ids()).containsExactly("last");
+    assertThat(holds.ids()).hasSize(count + 1).contains("last");
     assertThat(node.supervisor().hazards().problems())
-        .hasSize(level == 6 ? 1 : 0)
+        .hasSize(locks ? 1 : 0)
         .allMatch(problem -> problem.toString().contains("SUPV08250"));
   }
 
   @Test
   void a_lookup_does_not_delay_the_expiry_but_a_call_does() {
-    Desk desk = start();
     Stream.of("looked up", "called").forEach(id -> holds.get(id).add());
     passivateAndSkip(40);
-    desk.run(() -> {
+    inUnit(() -> {
       assertThat(holds.ifExists("looked up")).isPresent();
       holds.get("called").add();
     });
     passivateAndSkip(80);
-    desk.run(() -> {
+    inUnit(() -> {
       assertThat(holds.ifExists("looked up")).isEmpty();
       assertThat(holds.ifExists("called")).isPresent();
     });

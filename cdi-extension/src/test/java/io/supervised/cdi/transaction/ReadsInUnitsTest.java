@@ -29,41 +29,29 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Lookups, queries and durable events in units of work, on a lenient and a strict node of one cluster. At
- * format level 6, each lookup takes the lock that it otherwise takes only after failed checks.
- */
+/** Lookups, queries and durable events in units of work, on a lenient and a strict node of one cluster. */
 @Tag("nodes")
 @Tag("gate")
 @Tag("proves:units")
-@ParameterizedClass
-@ValueSource(ints = 7)
 class ReadsInUnitsTest {
 
   private static final Map<String, Consumer<Account>> BODIES = new ConcurrentHashMap<>();
   private static final List<String> OBSERVED = new CopyOnWriteArrayList<>();
   private static final Map<String, HostedChild> STARTED = new ConcurrentHashMap<>();
+  private static final Map<String, RuntimeException> START_FAILURES = new ConcurrentHashMap<>();
   private static Application lenient;
   private static Application strict;
-
-  @Parameter
-  int level;
 
   private final String id = UUID.randomUUID().toString();
   private final Entities<Account> accounts = strict.supervisor().entities(Account.class);
@@ -88,10 +76,9 @@ class ReadsInUnitsTest {
     @PostConstruct
     void init() {
       STARTED.put(self.id(), (HostedChild) self);
-      if (self.id().startsWith("invalid")) {
-        throw new IllegalArgumentException("no account number");
-      } else if (self.id().equals("unavailable")) {
-        throw new StateUnavailableException("the store is down");
+      RuntimeException failure = START_FAILURES.get(self.id());
+      if (failure != null) {
+        throw failure;
       }
     }
 
@@ -154,22 +141,18 @@ class ReadsInUnitsTest {
     }
   }
 
-  @BeforeParameterizedClassInvocation
-  static void start(int level) {
-    OBSERVED.clear();
-    STARTED.clear();
+  @BeforeAll
+  static void start() {
     int port = TestPorts.draw();
-    lenient = start(port, level, false);
-    strict = start(port, level, true);
+    lenient = start(port, false);
+    strict = start(port, true);
     await().atMost(SOON).until(strict.supervisor()::isBalanced);
   }
 
-  private static Application start(int port, int level, boolean refuses) {
+  private static Application start(int port, boolean refuses) {
     return Application.start(
         port,
         Map.of(
-            "supervised.cluster.format-level",
-            String.valueOf(level),
             "supervised.node.name",
             "node-" + refuses,
             "supervised.strict",
@@ -182,10 +165,11 @@ class ReadsInUnitsTest {
             "true"),
         Account.class,
         Vault.class,
-        Bank.class);
+        Bank.class,
+        FailedChecks.Decoy.class);
   }
 
-  @AfterParameterizedClassInvocation
+  @AfterAll
   static void stop() {
     strict.close();
     lenient.close();
@@ -244,14 +228,15 @@ class ReadsInUnitsTest {
   }
 
   @Test
-  void the_lock_of_an_absent_entity_outlasts_its_activation() {
+  void a_lookup_does_not_construct_an_absent_entity() {
     accounts.get(id).open(0);
-    bank.run(() -> {
+    Runnable body = () -> {
       accounts.get(id).add(1);
       assertThat(accounts.ifExists(id + "x")).isEmpty();
-      assertThat(STARTED.containsKey(id + "x")).isEqualTo(level == 6);
-      Optional.ofNullable(STARTED.get(id + "x")).ifPresent(HostedChild::endForReload);
-    });
+    };
+    bank.run(body);
+    bank.run(FailedChecks.before(strict, body));
+    assertThat(STARTED).doesNotContainKey(id + "x");
     assertThat(accounts.ifExists(id + "x")).isEmpty();
     accounts.get(id + "x").open(2);
     assertThat(OBSERVED).doesNotContain("ended " + id + "x");
@@ -276,20 +261,16 @@ class ReadsInUnitsTest {
   @Test
   void a_lookup_that_cannot_join_is_reported_or_refused() {
     Entities<Account> others = lenient.supervisor().entities(Account.class);
-    lenient.get(Bank.class).run(() -> {
-      assertThat(others.ifExists("invalid")).isEmpty();
+    String invalid = unstartable(new IllegalArgumentException("no account number"));
+    lenient.get(Bank.class).run(FailedChecks.before(lenient, () -> {
+      assertThat(others.ifExists(invalid)).isPresent();
       others.get(id).open(1);
-    });
-    if (level > 6) {
-      assertThat(STARTED).doesNotContainKey("invalid");
-      return;
-    }
+    }));
     assertReported("SUPV08250");
-    assertThatThrownBy(() -> bank.run(() -> {
+    assertThatThrownBy(() -> bank.run(FailedChecks.before(strict, () -> {
           accounts.get(id).add(1);
-          assertThatThrownBy(() -> accounts.ifExists("invalid too"))
-              .hasMessageStartingWith("SUPV08250");
-        }))
+          assertThatThrownBy(() -> accounts.ifExists(invalid)).hasMessageStartingWith("SUPV08250");
+        })))
         .hasMessageStartingWith("SUPV08250");
     assertThat(accounts.read(id, Balance.class)).contains(new Balance(1));
   }
@@ -297,14 +278,25 @@ class ReadsInUnitsTest {
   @Test
   void a_lookup_does_not_give_up_its_lock_because_of_an_outage() {
     Entities<Account> others = lenient.supervisor().entities(Account.class);
+    String unavailable = unstartable(new StateUnavailableException("the store is down"));
 
-    assertThatThrownBy(() -> lenient.get(Bank.class).run(() -> {
+    assertThatThrownBy(() -> lenient.get(Bank.class).run(FailedChecks.before(lenient, () -> {
           others.get(id).open(1);
-          others.ifExists("unavailable");
-          throw new CancellationException("the lookup has needed no lock");
-        }))
-        .isInstanceOf(level == 6 ? ActivationFailedException.class : CancellationException.class);
+          others.ifExists(unavailable);
+        })))
+        .isInstanceOf(ActivationFailedException.class);
     assertThat(others.ifExists(id)).isEmpty();
+  }
+
+  /** Returns the id of an account that exists, is not active, and throws this when it starts. */
+  private String unstartable(RuntimeException failure) {
+    String broken = id + " broken";
+    accounts.get(broken).open(0);
+    START_FAILURES.put(broken, failure);
+    HostedChild active = STARTED.get(broken);
+    active.endForReload();
+    await().atMost(SOON).until(() -> !active.isActive());
+    return broken;
   }
 
   private static void assertReported(String message) {

@@ -3,7 +3,6 @@ package io.supervised.engine.child;
 import io.supervised.OutboxFullException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.failure.FailureReason;
-import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
@@ -21,9 +20,9 @@ import java.util.regex.Pattern;
  */
 public record StartFailure(boolean onDemand, String attempt, FailureReason reason, String cause) {
   private static final Pattern TEXT =
-      Pattern.compile("(true|false) (\\p{Alnum}+)(?:_(\\w+))? (.*)", Pattern.DOTALL);
+      Pattern.compile("(true|false) (\\p{Alnum}+)_(\\w+) (.*)", Pattern.DOTALL);
 
-  /** The wire format. A node of format level 6 takes the reason for a part of the attempt, and sends none. */
+  /** The wire format. */
   public String text() {
     return onDemand + " " + attempt + "_" + reason + " " + cause;
   }
@@ -34,12 +33,11 @@ public record StartFailure(boolean onDemand, String attempt, FailureReason reaso
     if (!parts.matches()) {
       return Optional.empty();
     }
-    String cause = parts.group(4);
-    FailureReason reason = parts.group(3) == null
-        ? MessageParser.reasonOfEarlierStart(cause)
-        : FailureReason.named(parts.group(3));
-    return Optional.of(
-        new StartFailure(Boolean.parseBoolean(parts.group(1)), parts.group(2), reason, cause));
+    return Optional.of(new StartFailure(
+        Boolean.parseBoolean(parts.group(1)),
+        parts.group(2),
+        FailureReason.named(parts.group(3)),
+        parts.group(4)));
   }
 
   /** Whether a later start can succeed without a repair. */

@@ -472,7 +472,7 @@ public final class NodeWiring {
   private void sweepRateLimits() {
     if (plan.beans().stream().anyMatch(bean -> bean.name().equals(BeanNames.RATE_LIMITS))) {
       RateLimitSweep sweep =
-          new RateLimitSweep(segments, registry, formats, host.deliveries().clock());
+          new RateLimitSweep(segments, registry, host.deliveries().clock());
       lifecycle.everyBlocking(RateLimitSweep.INTERVAL, sweep::proceed);
     }
   }

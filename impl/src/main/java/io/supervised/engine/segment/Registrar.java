@@ -2,7 +2,6 @@ package io.supervised.engine.segment;
 
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.child.entity.Observation;
@@ -60,7 +59,7 @@ public interface Registrar {
   /** As {@link #find}, with the last committed state of the child, once all members have that, as {@link Committed#encoded}. */
   CompletionStage<byte[]> read(String child);
 
-  /** As {@link #read}, for a caller that checks the answer later, as {@link Observed#encoded}. Needs format level 7. */
+  /** As {@link #read}, for a caller that checks the answer later, as {@link Observed#encoded}. */
   CompletionStage<byte[]> observe(String child, boolean withState);
 
   /** Scans the entities whose names hash to this segment, and replies once all members have the states that it has read. */
@@ -167,9 +166,9 @@ public interface Registrar {
       return new Reply(Kind.ELSEWHERE, new SegmentHint(segment, moves).text());
     }
 
-    /** The refusal of a start for lack of memory. A node of format level 6 expects a conflict. */
-    public static Reply overloaded(String message, FormatGate formats) {
-      return new Reply(formats.allows(7) ? Kind.OVERLOADED : Kind.CONFLICT, message);
+    /** The refusal of a start for lack of memory. */
+    public static Reply overloaded(String message) {
+      return new Reply(Kind.OVERLOADED, message);
     }
 
     public static Reply number(int number) {
@@ -286,7 +285,7 @@ public interface Registrar {
     ELSEWHERE,
     /** The holder lost the segment before the outcome was certain; the next holder must be asked. */
     UNSETTLED,
-    /** Nothing was done: a node lacks the memory for a new child. Sent from format level 7. */
+    /** Nothing was done: a node lacks the memory for a new child. */
     OVERLOADED
   }
 }

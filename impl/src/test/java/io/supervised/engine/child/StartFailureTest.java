@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.OverloadedException;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.base.failure.FailureReason;
-import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.registry.log.RegistryLog;
 import io.supervised.engine.segment.SegmentLog;
 import java.sql.SQLException;
@@ -33,19 +32,11 @@ class StartFailureTest {
   }
 
   @Test
-  void the_report_of_the_previous_release_is_understood() {
-    assertThat(outages).map(StartFailureTest::sentAsText).containsOnly(FailureReason.OUTAGE);
-    assertThat(losses).map(StartFailureTest::sentAsText).containsOnly(FailureReason.NODE);
-    assertThat(imitations).map(StartFailureTest::sentAsText).containsOnly(FailureReason.NODE);
-    assertThat(sentAsText(CallLog.LOG.startFailed("b", outages.get(0).toString())))
-        .isEqualTo(FailureReason.OUTAGE);
-  }
+  void the_report_has_the_released_text() {
+    StartFailure failure = new StartFailure(true, "1f", FailureReason.LOST_ROW, "the cause");
 
-  @Test
-  void the_report_matches_the_pattern_of_the_previous_release() {
-    assertThat(new StartFailure(true, "1f", FailureReason.LOST_ROW, "the cause").text())
-        .isEqualTo("true 1f_LOST_ROW the cause")
-        .matches("(true|false) (\\w+) the cause");
+    assertThat(failure.text()).isEqualTo("true 1f_LOST_ROW the cause");
+    assertThat(StartFailure.parse(failure.text())).contains(failure);
   }
 
   private static FailureReason sent(Throwable cause) {
@@ -53,9 +44,5 @@ class StartFailureTest {
     return StartFailure.parse(new StartFailure(true, "1f", reason, cause.toString()).text())
         .orElseThrow()
         .reason();
-  }
-
-  private static FailureReason sentAsText(Throwable cause) {
-    return StartFailure.parse("true 1f " + cause).orElseThrow().reason();
   }
 }

@@ -2,7 +2,6 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.QuorumLostException;
 import io.supervised.engine.admin.log.AdminLog;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -27,15 +26,10 @@ import java.util.function.Function;
 
 /** Sends operators' requests to the nodes that can answer them. Methods block; thread-safe. */
 public record ClusterOperator(
-    LocalOperator local,
-    NodeSurvey nodes,
-    ChildNames names,
-    RegistryLookup registry,
-    FormatGate formats) {
+    LocalOperator local, NodeSurvey nodes, ChildNames names, RegistryLookup registry) {
 
   private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
   private static final Backoff RETRY = new Backoff(6, 100);
-  private static final int STUCK_RUNS_LEVEL = 7;
 
   /** The address of each member, by name. */
   public Map<String, String> addresses() {
@@ -73,11 +67,8 @@ public record ClusterOperator(
     return survey(NodeOperator::activity);
   }
 
-  /** The first stuck workflow runs, by name. While a member cannot be asked for them, these are only this node's. */
+  /** The first stuck workflow runs, by name. */
   public List<String> stuckRuns(int limit) {
-    if (!formats.allows(STUCK_RUNS_LEVEL)) {
-      return local.stuckRuns(limit);
-    }
     return survey(node -> node.stuckRuns(limit)).values().stream()
         .flatMap(List::stream)
         .distinct()

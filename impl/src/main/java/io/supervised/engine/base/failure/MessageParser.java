@@ -39,7 +39,7 @@ public final class MessageParser {
     return id.lookingAt() ? Optional.of(id.group()) : Optional.empty();
   }
 
-  // ---- releases up to format level 6
+  // ---- exceptions that releases up to format level 6 have stored
 
   /** For an exception that Supervised has created, and that has no marker. */
   static Optional<FailureReason> reasonInEarlierRelease(Throwable failure) {
@@ -53,14 +53,9 @@ public final class MessageParser {
     };
   }
 
-  /** The reason of a failed start of which a node has reported only the class and the message. */
-  public static FailureReason reasonOfEarlierStart(String cause) {
+  /** The reason of a failed start of which a node has recorded only the class and the message. */
+  private static FailureReason reasonOfEarlierStart(String cause) {
     return OUTAGE.matcher(cause).lookingAt() ? FailureReason.OUTAGE : FailureReason.NODE;
-  }
-
-  /** Whether the conflict with which a node has refused a start stands for a lack of memory. */
-  public static boolean isEarlierMemoryRefusal(String conflict) {
-    return conflict.startsWith("SUPV03330");
   }
 
   // ---- the JDK

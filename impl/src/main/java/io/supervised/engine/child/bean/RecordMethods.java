@@ -20,10 +20,10 @@ public interface RecordMethods {
   /** Adds a durable event to the outbox, given its class name, its stored form and the tags to store. */
   void appendEventToRecord(String type, byte[] payload, List<String> tags);
 
-  /** Stores a number beside the receipt of a key, given its digest, and for as long. Needs format level 7. */
+  /** Stores a number beside the receipt of a key, given its digest, and for as long. */
   void storeKeyChecksum(String key, long checksum);
 
-  /** Returns that number, or 0. Needs format level 7. */
+  /** Returns that number, or 0. */
   long readKeyChecksum(String key);
 
   static boolean declares(@Nullable Method method) {

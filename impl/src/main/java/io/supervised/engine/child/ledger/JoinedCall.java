@@ -5,7 +5,7 @@ package io.supervised.engine.child.ledger;
  *
  * @param opens whether it is the first call of an ordinary bean's unit, which makes the called entity the coordinator
  * @param millisLeft the time until the deadline of the unit
- * @param locksLookups whether the lookups of the called method lock their entities. It needs format level 7.
+ * @param locksLookups whether the lookups of the called method lock their entities
  */
 public record JoinedCall(UnitId id, boolean opens, long millisLeft, boolean locksLookups) {
 

@@ -1,7 +1,6 @@
 package io.supervised.engine.feature.unit;
 
 import io.supervised.Child;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
@@ -16,16 +15,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reaches the records of entities through their registrars, and through calls. */
-record ClusterRecords(
-    FormatGate formats, OperationContext operations, RegistrarClient registrars, CallRouter router)
+record ClusterRecords(OperationContext operations, RegistrarClient registrars, CallRouter router)
     implements EntityRecords {
-
-  private static final int LEVEL = 7;
-
-  @Override
-  public boolean isUpgraded() {
-    return formats.allows(LEVEL);
-  }
 
   @Override
   public Optional<Observation> observe(

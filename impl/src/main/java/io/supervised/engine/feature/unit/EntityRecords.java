@@ -9,9 +9,6 @@ import java.util.function.Predicate;
 /** Gives units of work access to the records of entities, wherever those are. Thread-safe. */
 interface EntityRecords {
 
-  /** Whether all members support observations and the checksums of keys, which have format level 7. */
-  boolean isUpgraded();
-
   /** Blocks, and throws as a lookup does. Empty while the entity cannot start, or its name belongs to another bean. */
   Optional<Observation> observe(
       String entity, boolean withState, Duration limit, Predicate<String> isItsBean);

@@ -31,9 +31,9 @@ final class Footprint {
     RAN,
     /** The entity has answered a keyed call with the outcome of an earlier one. */
     REPLAYED,
-    /** A {@code read} has answered without a lock. Needs format level 7. */
+    /** A {@code read} has answered without a lock. */
     SAW_STATE,
-    /** An {@code ifExists} has answered without a lock. Needs format level 7. */
+    /** An {@code ifExists} has answered without a lock. */
     SAW_EXISTENCE
   }
 

@@ -53,9 +53,7 @@ final class OptimisticReads {
    */
   Optional<Observation> read(
       UnitScope unit, String entity, boolean withState, Predicate<String> isItsBean) {
-    if (!node.records().isUpgraded()
-        || unit.entities().contains(entity)
-        || node.records().isCaller(entity)) {
+    if (unit.entities().contains(entity) || node.records().isCaller(entity)) {
       return Optional.empty();
     }
     boolean locks = locksAll || contested.contains(entity);

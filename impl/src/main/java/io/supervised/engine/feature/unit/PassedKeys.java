@@ -59,9 +59,8 @@ record PassedKeys(UnitScope unit, NodeUnits node) {
       return List.of();
     }
     // The repetition of a method that has the key itself makes no call.
-    boolean extensible = node.records().isUpgraded()
-        && ran.stream()
-            .noneMatch(entity -> unit.runsIn(entity) || entity.startsWith(EntityType.UNIT_KEYS));
+    boolean extensible = ran.stream()
+        .noneMatch(entity -> unit.runsIn(entity) || entity.startsWith(EntityType.UNIT_KEYS));
     List<String> skipped = entities(calls, Kind.REPLAYED).stream()
         .filter(Predicate.not(ran::contains))
         .toList();

@@ -1,6 +1,5 @@
 package io.supervised.engine.feature.unit;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallSender;
@@ -22,7 +21,6 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
       ChildHost host,
       ChildThreads threads,
       CallRouter router,
-      FormatGate formats,
       OperationContext operations,
       RegistrarClient registrars,
       ClaimCluster claims,
@@ -32,7 +30,7 @@ public record UnitFeature(NodeUnits units, UnitRoles roles) {
     NodeUnits units = new NodeUnits(
         threads,
         new UnitTransport(sender),
-        new ClusterRecords(formats, operations, registrars, router),
+        new ClusterRecords(operations, registrars, router),
         claims,
         hazards,
         available);

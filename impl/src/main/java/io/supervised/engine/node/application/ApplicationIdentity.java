@@ -22,15 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the labels of a node say about its application: its name, its beans and their classes. A node of format level 6
- * announces only the names of its beans.
+ * What the labels of a node say about its application: its name, its beans and their classes.
  */
 public record ApplicationIdentity(Set<String> labels) {
 
   private static final String NAME = "supervised.application:";
   private static final String CLASS = "supervised.class:";
 
-  /** Unrelated applications have these in common. They are listed by name, because some nodes announce no classes. */
+  /** Unrelated applications have these in common. */
   private static final Set<String> BUILT_IN = Set.of(
       "fencedLock", BeanNames.RATE_LIMITS, EntityType.UNIT_KEYS, "supervised-workflow-inbox");
 

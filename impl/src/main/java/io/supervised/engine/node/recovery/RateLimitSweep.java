@@ -1,7 +1,6 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.SupervisedException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.node.log.EngineLog;
@@ -34,29 +33,24 @@ public final class RateLimitSweep {
   /** For each interval, and at a time, so that calls do not have to compete with the sweep. */
   private static final int MAX_ACTIVATIONS = 20;
 
-  private static final int REMINDER_LEVEL = 7;
-
   private final SegmentHost segments;
   private final ChildRegistry registry;
-  private final FormatGate formats;
   private final InstantSource clock;
   private final Queue<HostedSegment> unread = new ArrayDeque<>();
   private final Queue<String> found = new ArrayDeque<>();
   private final Semaphore activations = new Semaphore(MAX_ACTIVATIONS);
   private Instant lastRound;
 
-  public RateLimitSweep(
-      SegmentHost segments, ChildRegistry registry, FormatGate formats, InstantSource clock) {
+  public RateLimitSweep(SegmentHost segments, ChildRegistry registry, InstantSource clock) {
     this.segments = segments;
     this.registry = registry;
-    this.formats = formats;
     this.clock = clock;
     this.lastRound = clock.instant();
   }
 
   /** Activates some limits, reads one segment, or begins a round. Blocks. */
   public void proceed() {
-    if (!formats.allows(REMINDER_LEVEL) || segments.pause().isInEffect()) {
+    if (segments.pause().isInEffect()) {
       return;
     }
     if (!found.isEmpty()) {

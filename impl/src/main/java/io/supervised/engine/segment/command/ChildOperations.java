@@ -10,7 +10,6 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.CallOptions;
@@ -156,9 +155,7 @@ public record ChildOperations(
   }
 
   private StartResult result(ChildSpec<?> spec, Reply reply) {
-    boolean lacksMemory =
-        reply.kind() == Kind.CONFLICT && MessageParser.isEarlierMemoryRefusal(reply.detail());
-    return switch (lacksMemory ? Kind.OVERLOADED : reply.kind()) {
+    return switch (reply.kind()) {
       case OVERLOADED -> new Rejected(spec.name(), new OverloadedException(reply.detail()));
       case DONE -> new Started(children.apply(spec));
       case PRESENT -> new AlreadyStarted(children.apply(spec), reply.asNode());

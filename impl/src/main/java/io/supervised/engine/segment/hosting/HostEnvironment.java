@@ -151,9 +151,7 @@ final class HostEnvironment implements SegmentEnvironment {
 
   @Override
   public Optional<Reply> memoryShortage() {
-    return memoryShortage
-        .get()
-        .map(message -> Reply.overloaded(message, shared.children.stateCodec().formats()));
+    return memoryShortage.get().map(Reply::overloaded);
   }
 
   @Override

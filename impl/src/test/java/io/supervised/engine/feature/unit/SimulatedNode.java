@@ -112,11 +112,6 @@ final class SimulatedNode implements NodeUnits.Transport, EntityRecords {
     return world.deadline().toNanos();
   }
 
-  @Override
-  public boolean isUpgraded() {
-    return true;
-  }
-
   /** Asks again after a loss, as the client of a registrar does. */
   @Override
   public Optional<Observation> observe(
