@@ -15,10 +15,11 @@ import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentPlan;
+import io.supervised.engine.segment.hosting.ShutdownOrder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /**
  * Shuts a node down gracefully: hands its children off to other nodes, if any, then ends the calls to it, then leaves the membership. Each
@@ -50,7 +51,7 @@ record LeaveSequence(
     if (timeout.isZero() || !loop.state().hasQuorum()) {
       return;
     }
-    CompletableFuture<Void> drained = drain.begin();
+    CompletableFuture<Void> drained = drain.beginForShutdown();
     try {
       while (!drained.isDone() && loop.state().hasQuorum()) {
         if (System.nanoTime() - deadline >= 0) {
@@ -64,16 +65,37 @@ record LeaveSequence(
     }
   }
 
-  /** On the last node, lets children that stop still call those that start on demand, as they can during a handoff. */
-  void stopCallersFirst(List<SupervisedBean> beans) {
-    Predicate<SupervisedBean> first = bean -> bean.policy().onDemand().isEmpty();
-    if (loop.state().members().size() == 1 && !beans.stream().allMatch(first)) {
-      segments
-          .threads()
-          .execute(() -> segments.held().forEach(segment -> segment.supervisor().stopEarly(first)));
-      loop.awaitUninterruptibly(
-          state -> !host.hasActivation(first),
-          host.maxStopTimeout(configuration.childStopTimeout()));
+  /**
+   * Stops the groups that no other node takes in reverse order. On the last node, also lets children that stop still call those that start
+   * on demand, as they can during a handoff. Waits for the rest of the drain timeout, but at least as long as the slowest child may take.
+   *
+   * @param elapsed the time since the shutdown began
+   */
+  void stopInOrder(List<SupervisedBean> beans, Duration elapsed) {
+    State now = loop.state();
+    boolean hasGroups =
+        beans.stream().anyMatch(bean -> bean.policy().groupPosition().isPresent());
+    boolean hasOnDemand =
+        beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent());
+    boolean isLast = now.members().size() == 1;
+    // After an incomplete handoff, a call finds its child on the next node.
+    boolean hasNothingToHandOff = now.isDrained() || !now.hasDrainDestination();
+    if (!(hasGroups && hasNothingToHandOff) && !(hasOnDemand && isLast)) {
+      return;
+    }
+    Duration timeout = Collections.max(List.of(
+        configuration.rebalance().drainTimeout().minus(elapsed),
+        host.maxStopTimeout(configuration.childStopTimeout())));
+    long deadline = System.nanoTime() + timeout.toNanos();
+    ShutdownOrder order = segments.shutdownOrder();
+    order.begin(isLast);
+    while (!order.isComplete() && System.nanoTime() - deadline < 0) {
+      loop.awaitUninterruptibly(state -> order.isComplete(), POLL_INTERVAL);
+      order.advance();
+    }
+    List<String> late = order.runningInGroups();
+    if (!late.isEmpty()) {
+      EngineLog.LOG.groupsNotStopped(nodeName, late, timeout);
     }
   }
 

@@ -337,9 +337,10 @@ public final class Node {
     ClusterNode self = parts.directory.localNode();
     LeaveSequence leaving = leaveSequence();
     console.restore();
+    long began = System.nanoTime();
     leaving.handOff();
     leaving.awaitObservers();
-    leaving.stopCallersFirst(parts.plan.beans());
+    leaving.stopInOrder(parts.plan.beans(), Duration.ofNanos(System.nanoTime() - began));
     leaving.stopChildren();
     parts.broadcaster.flush(); // the members acknowledge the end of the calls after these events
     leaving.endCalls();

@@ -81,6 +81,9 @@ public interface SegmentEnvironment {
   /** Whether this node is shutting down, so that resources that children need may be gone. */
   boolean isShuttingDown();
 
+  /** Whether a child must stop before its segment closes, because this node shuts down and no other takes it. */
+  boolean stopsEarly(String child, StoredSpec spec);
+
   ClusterNode self();
 
   /** The modifiable set of the grants under which this node has had its per-node children since its start. */

@@ -3,7 +3,6 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.member.GridView;
@@ -54,7 +53,6 @@ public final class SegmentSupervisor {
   private final Compaction compaction;
   private final Set<String> stopping = new HashSet<>(); // while it is being closed
   private final Set<String> suspended = new HashSet<>();
-  private Predicate<StoredSpec> stoppedEarly = spec -> false;
   private volatile Phase phase = Phase.CLOSED;
 
   public SegmentSupervisor(List<DeclaredChild> declared, Token grant, SegmentContext context) {
@@ -381,17 +379,11 @@ public final class SegmentSupervisor {
     }
   }
 
-  /** Stops or starts the children when a restore pauses or resumes them. */
+  /** Stops or starts the children when a restore or a shutdown pauses them, or a restore resumes them. */
   public void reconcileAll() {
     if (isOpen()) {
       names.children().forEach(this::reconcile);
     }
-  }
-
-  /** Stops the children of some beans ahead of the others, because the node shuts down. */
-  public void stopEarly(Predicate<SupervisedBean> beans) {
-    stoppedEarly = spec -> context.node().bean(spec).filter(beans).isPresent();
-    reconcileAll();
   }
 
   /** The children that have an activation, or are moving to another segment. */
@@ -414,7 +406,8 @@ public final class SegmentSupervisor {
     if (!waits) {
       // A paused child stops as if its segment were closed, but completes a move.
       boolean paused = controller.isWanted()
-          && (context.node().isPaused(controller.name()) || stoppedEarly.test(controller.spec()));
+          && (context.node().isPaused(controller.name())
+              || context.node().stopsEarly(controller.name(), controller.spec()));
       controller.reconcile(phase == Phase.OPEN && !paused);
     }
     names.dropIfFinished(controller);

@@ -210,6 +210,11 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   }
 
   @Override
+  default boolean stopsEarly(String child, StoredSpec spec) {
+    return false;
+  }
+
+  @Override
   default boolean isPaused(String child) {
     return false;
   }

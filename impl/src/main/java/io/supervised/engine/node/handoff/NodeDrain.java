@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drains this node of all children that other nodes can run, polls for completion, and can cancel the drain. If no node remains that can
- * take children, the node resumes normal operation. Thread-safe.
+ * take children, the node resumes normal operation, unless it shuts down. Thread-safe.
  */
 public final class NodeDrain {
 
@@ -27,6 +27,7 @@ public final class NodeDrain {
   private final Executor callbacks;
   private final ChildHost children;
   private @Nullable CompletableFuture<Void> drained;
+  private boolean shuttingDown;
 
   public NodeDrain(
       String node, EventLoop loop, Scheduler timer, Executor callbacks, ChildHost children) {
@@ -83,6 +84,15 @@ public final class NodeDrain {
     return drain;
   }
 
+  /** As {@link #begin}, but announces the drain even without a destination, so that nodes that shut down together know of each other. */
+  public synchronized CompletableFuture<Void> beginForShutdown() {
+    shuttingDown = true;
+    if (!loop.otherMembers().isEmpty()) {
+      loop.post(new Drain(true));
+    }
+    return begin();
+  }
+
   /** Cancels the drain, so that the node takes its share of the children again. */
   public synchronized void resume() {
     end("the node was resumed");
@@ -113,7 +123,9 @@ public final class NodeDrain {
       callbacks.execute(() -> drain.complete(null));
     } else if (!state.hasDrainDestination()) {
       drained = null;
-      loop.post(new Drain(false));
+      if (!shuttingDown) {
+        loop.post(new Drain(false));
+      }
       callbacks.execute(() -> drain.completeExceptionally(noDestination(state)));
     } else {
       timer.after(POLL_MILLIS, () -> poll(drain));

@@ -58,6 +58,16 @@ public interface EngineLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
+      id = 8840,
+      value =
+          "Node '%s' no longer keeps the order of its groups, because the children %s did not stop within %s;"
+              + " a call from one that stops to an earlier one can fail. If the groups need more time, raise"
+              + " supervised.shutdown.drain-timeout")
+  void groupsNotStopped(
+      String node, List<String> children, @FormatWith(DurationText.class) Duration limit);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
       id = 5919,
       value =
           "Node '%s' is leaving although an observer of a durable event did not end within %s, so it can finish after later events."

@@ -18,7 +18,8 @@ public record ChildGroup(String name, Strategy strategy, List<String> children) 
     return children.subList(0, children.indexOf(child));
   }
 
-  List<String> after(String child) {
+  /** The children that start after the given one, and stop before it. */
+  public List<String> after(String child) {
     return children.subList(children.indexOf(child) + 1, children.size());
   }
 

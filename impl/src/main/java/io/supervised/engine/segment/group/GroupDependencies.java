@@ -1,7 +1,6 @@
 package io.supervised.engine.segment.group;
 
 import io.supervised.ChildInfo;
-import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.registry.ChildEntry;
@@ -48,22 +47,16 @@ public record GroupDependencies(
   private boolean isReady(String member) {
     Optional<ChildEntry> entry = roster.of(member);
     return entry.isPresent()
-        && (!entry.get().shouldRun() || (isRunning(entry.get()) && !isOutdated(member)));
+        && (!entry.get().shouldRun() || (isRunning(member) && !isOutdated(member)));
   }
 
   /** Whether the later children that must restart have stopped. */
   public boolean laterOnesHaveStopped() {
-    return group.after(child).stream()
-        .noneMatch(
-            member -> roster.of(member).filter(this::isRunning).isPresent() && isOutdated(member));
+    return group.after(child).stream().noneMatch(member -> isRunning(member) && isOutdated(member));
   }
 
-  private boolean isRunning(ChildEntry entry) {
-    ChildInfo report = entry.report();
-    return entry.shouldRun()
-        && report != null
-        && report.state() == ChildState.ACTIVE
-        && isMember.test(report.node());
+  private boolean isRunning(String member) {
+    return roster.activeOn(member).filter(isMember).isPresent();
   }
 
   private boolean isOutdated(String member) {

@@ -1,5 +1,7 @@
 package io.supervised.engine.segment.group;
 
+import io.supervised.ChildInfo;
+import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.history.GroupStatus;
@@ -43,6 +45,15 @@ public final class GroupRoster {
 
   Optional<ChildEntry> of(String child) {
     return Optional.ofNullable(newest.get(child));
+  }
+
+  /** The node that has reported a child as active, unless a later report says otherwise. */
+  public Optional<ClusterNode> activeOn(String child) {
+    return of(child)
+        .filter(ChildEntry::shouldRun)
+        .map(ChildEntry::report)
+        .filter(report -> report.state() == ChildState.ACTIVE)
+        .map(ChildInfo::node);
   }
 
   GroupStatus status(String child) {

@@ -146,7 +146,15 @@ final class HostEnvironment implements SegmentEnvironment {
   @Override
   public boolean isShuttingDown() {
     // after SIGTERM, a server may already have removed resources that children need
-    return shared.state.get().heldSegments().leaving() || JvmShutdown.hasBegun();
+    return shared.state.get().heldSegments().leaving()
+        || shared.shutdown.hasBegun()
+        || JvmShutdown.hasBegun();
+  }
+
+  @Override
+  public boolean stopsEarly(String child, StoredSpec spec) {
+    return shared.shutdown.hasBegun()
+        && bean(spec).filter(bean -> shared.shutdown.stops(child, bean)).isPresent();
   }
 
   @Override

@@ -81,6 +81,10 @@ public final class SegmentHost implements AutoCloseable {
     return shared.pause;
   }
 
+  public ShutdownOrder shutdownOrder() {
+    return shared.shutdown;
+  }
+
   public SegmentThreads threads() {
     return shared.threads;
   }

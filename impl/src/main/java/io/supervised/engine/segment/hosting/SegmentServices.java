@@ -25,6 +25,7 @@ public final class SegmentServices {
   final SegmentCommandSender commands;
   final SegmentTable segments;
   final GroupWatch groups;
+  final ShutdownOrder shutdown;
   final RestorePause pause;
   final SegmentReader reader;
   final SegmentCommits commits;
@@ -54,6 +55,7 @@ public final class SegmentServices {
     this.segments = new SegmentTable(threads, names, plan.homeOf());
     this.groups =
         new GroupWatch(new GroupRoster(plan.groups()), registry, threads, segments::reconcile);
+    this.shutdown = new ShutdownOrder(groups, children, state, segments, threads);
     this.pause = new RestorePause(registry, state, threads, segments.values());
     this.reader = new SegmentReader(plan, registry, threads, names, groups, pause);
     this.commits =
