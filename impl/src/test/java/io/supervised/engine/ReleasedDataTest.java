@@ -84,6 +84,7 @@ class ReleasedDataTest {
   private static final String WITH_LOANS = "06f1e28b";
   private static final String WITH_UNITS = "52950ac9";
   private static final String WITH_PAUSES = "0b7fe460";
+  private static final String WITH_REASONS = "b355b744";
 
   private static final String INDEX_ROWS =
       "SELECT i::text FROM supervised_index i WHERE summary IS NOT NULL ORDER BY state_id, term";
@@ -99,7 +100,9 @@ class ReleasedDataTest {
   private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
+  @ValueSource(
+      strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS
+      })
   @Tag("gate")
   void a_journal_opens(String release) throws IOException {
     Files.write(directory.resolve("only-1-1.journal"), released(release, "bank.journal"));
@@ -120,7 +123,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
+  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS})
   void the_indexed_table_of_a_strict_store_opens(String release) throws IOException, SQLException {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:released-strict-bank-" + release);
@@ -133,7 +136,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES})
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS})
   @Tag("processes")
   void the_tables_of_postgresql_open_and_their_index_rows_stay(String release)
       throws IOException, SQLException {
@@ -152,7 +155,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES})
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS})
   @Tag("processes")
   void queries_are_answered_from_the_kept_summaries_alone(String release)
       throws IOException, SQLException {
@@ -218,7 +221,9 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES})
+  @ValueSource(
+      strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS
+      })
   void a_backup_is_restored(String release) throws IOException {
     Path backup = Files.write(directory.resolve("bank.backup"), released(release, "bank.backup"));
     try (ReleasedBank bank = new ReleasedBank()) {
@@ -228,12 +233,12 @@ class ReleasedDataTest {
     }
   }
 
-  @Test
-  void an_interrupted_restore_keeps_its_pause_and_is_resumed(@TempDir Path store)
+  @ParameterizedTest
+  @ValueSource(strings = {WITH_PAUSES, WITH_REASONS})
+  void an_interrupted_restore_keeps_its_pause_and_is_resumed(String release, @TempDir Path store)
       throws IOException {
-    Files.write(store.resolve("only-1-1.journal"), released(WITH_PAUSES, "restoring.journal"));
-    Path backup =
-        Files.write(directory.resolve("bank.backup"), released(WITH_PAUSES, "bank.backup"));
+    Files.write(store.resolve("only-1-1.journal"), released(release, "restoring.journal"));
+    Path backup = Files.write(directory.resolve("bank.backup"), released(release, "bank.backup"));
     try (ReleasedBank bank = new ReleasedBank()) {
       ClusterSupervisor node = bank.start(store);
       assertThatThrownBy(() -> bank.office().call(Office::notices))
@@ -241,12 +246,12 @@ class ReleasedDataTest {
 
       BackupCluster.command(node, 0, "restore", backup);
 
-      assertWhole(WITH_PAUSES, bank, node);
+      assertWhole(release, bank, node);
     }
   }
 
   private static boolean hasUnits(String release) {
-    return List.of(WITH_UNITS, WITH_PAUSES).contains(release);
+    return List.of(WITH_UNITS, WITH_PAUSES, WITH_REASONS).contains(release);
   }
 
   /** Unlike a backup, a store also has the claims of open units. */

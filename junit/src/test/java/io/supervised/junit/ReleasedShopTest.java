@@ -55,6 +55,10 @@ class ReleasedShopTest {
       items.add(item);
       return new Content(items);
     }
+
+    void addOnce(@IdempotencyKey String key, String item) {
+      items.add(item);
+    }
   }
 
   @ApplicationScoped
@@ -73,6 +77,11 @@ class ReleasedShopTest {
       Content content = baskets.get("open").add(item);
       sales.fire(new Sold(item));
       return content;
+    }
+
+    @UnitOfWork
+    public void giveSamples(String campaign, List<String> ids) {
+      ids.forEach(id -> baskets.get(id).addOnce(campaign, "sample"));
     }
 
     void onSale(@Observes @Durable Sold sold) {
@@ -96,7 +105,7 @@ class ReleasedShopTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "0b7fe460")
+  @ValueSource(strings = {"0b7fe460", "b355b744"})
   void a_stored_key_is_replayed_and_stored_events_arrive(String release, TestCluster cluster) {
     ReleasedBackup backup =
         new ReleasedBackup(cluster.node(0).get(ClusterSupervisor.class), release, "shop");
@@ -127,6 +136,30 @@ class ReleasedShopTest {
     assertThat(baskets.read("open", Content.class)).contains(content("tea"));
     assertThat(baskets.read("replaced", Content.class)).contains(content("salt"));
     assertThat(baskets.ifExists("deleted")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "b355b744")
+  void the_stored_checksum_of_a_passed_key_admits_only_the_whole_unit(
+      String release, TestCluster cluster) {
+    ReleasedBackup backup =
+        new ReleasedBackup(cluster.node(0).get(ClusterSupervisor.class), release, "passed-keys");
+    Shop shop = cluster.node(0).get(Shop.class);
+    Entities<Basket> baskets = cluster.node(0).supervisor().entities(Basket.class);
+    if (ReleasedBackup.isWriting()) {
+      shop.giveSamples("spring", List.of("first", "second"));
+      backup.write();
+      return;
+    }
+
+    backup.restore();
+
+    assertThatThrownBy(() -> shop.giveSamples("spring", List.of("first", "third")))
+        .hasMessageStartingWith("SUPV08252");
+    List<String> all = List.of("first", "second", "third");
+    shop.giveSamples("spring", all);
+    assertThat(all)
+        .allSatisfy(id -> assertThat(baskets.read(id, Content.class)).contains(content("sample")));
   }
 
   private static Content content(String item) {

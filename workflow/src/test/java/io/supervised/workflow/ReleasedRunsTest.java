@@ -52,7 +52,7 @@ class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "0b7fe460")
+  @ValueSource(strings = {"0b7fe460", "b355b744"})
   void each_stored_run_continues(String release, TestCluster cluster) throws IOException {
     ReleasedBackup backup =
         new ReleasedBackup(cluster.node(0).get(ClusterSupervisor.class), release, "workflows");
@@ -157,9 +157,11 @@ class ReleasedRunsTest {
         .require();
     History history = stored.history();
     History.Entry last = history.operations().get(history.operations().size() - 1);
-    // The mail of a cancellation may precede the step, and leaves a mark among the signals.
-    boolean signalled =
-        !stored.journal().signals.stream().allMatch(Protocol.SentSignal.CANCELLATION::equals);
+    // After a restore, the mail of an inbox may precede the step. A cancellation leaves a mark
+    // among the signals.
+    boolean mayBeDelivered = situation == Situation.SIGNAL_IN_INBOX && !ReleasedBackup.isWriting();
+    boolean signalled = !mayBeDelivered
+        && !stored.journal().signals.stream().allMatch(Protocol.SentSignal.CANCELLATION::equals);
     return history.status() + " " + last.name() + " " + last.state()
         + (last.attempts() > 0 ? " attempted" : "")
         + (last.time().isBefore(history.started().plus(ReleasedOrder.WAIT)) ? "" : " waiting")

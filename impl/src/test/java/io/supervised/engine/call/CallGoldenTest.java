@@ -14,6 +14,7 @@ import io.supervised.engine.call.frame.CallId;
 import io.supervised.engine.call.frame.Envelope;
 import io.supervised.engine.call.frame.FrameCodec;
 import io.supervised.engine.call.frame.RefusalReason;
+import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.ledger.MessageId;
@@ -22,6 +23,7 @@ import io.supervised.engine.codec.snapshot.Snapshot;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.segment.Registrar.Committed;
 import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Observed;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.Arrays;
 import java.util.List;
@@ -124,6 +126,20 @@ class CallGoldenTest {
         new Committed(new Reply(Kind.DONE, "cart"), new Snapshot(9, new byte[] {10})).encoded();
     new GoldenFile("reads").assertProducedBy(Stream.of(GoldenFile.line("committed", bytes)));
     assertThat(Committed.decoded(bytes).encoded()).isEqualTo(bytes);
+  }
+
+  @Test
+  void the_reply_to_an_observation_has_the_released_bytes() {
+    Observation observation =
+        new Observation("incarnation", new Snapshot(9, new byte[] {10}), "version", "changer");
+    byte[] bytes = new Observed(new Reply(Kind.DONE, "cart"), observation).encoded();
+    new GoldenFile("observations")
+        .assertProducedBy(Stream.of(
+            GoldenFile.line("observed", bytes),
+            GoldenFile.line(
+                "unobserved", new Observed(new Reply(Kind.OVERLOADED, "full"), null).encoded()),
+            "value " + observation.value()));
+    assertThat(Observed.decoded(bytes).encoded()).isEqualTo(bytes);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.supervised.engine.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.codec.mapping.CallValues;
 import java.io.IOException;
@@ -82,10 +83,10 @@ class ValueGoldenTest {
             .isEqualTo(values));
   }
 
-  /** A node of 0.1.0-M7 writes the document until it has learned the format level. */
+  /** The document is the stored form. */
   @Test
   void flat_collections_have_the_released_bytes_and_are_read() {
-    Codec codec = Codecs.open().with(() -> 6, CallValues::new);
+    Codec codec = Codecs.open().with(() -> FormatGate.BASELINE, CallValues::new);
     Object[] values = {List.of(1, 2), new ArrayList<>(List.of("a")), new HashMap<>(Map.of("b", 3L))
     };
     GoldenFile released = new GoldenFile("flat-collections");

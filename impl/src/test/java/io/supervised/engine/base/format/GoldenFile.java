@@ -20,7 +20,7 @@ public record GoldenFile(String release, String name) {
 
   /** A file of the previous release. */
   public GoldenFile(String name) {
-    this("0b7fe460", name);
+    this("b355b744", name);
   }
 
   /** A line for some bytes. */

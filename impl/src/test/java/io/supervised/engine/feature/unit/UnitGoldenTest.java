@@ -43,6 +43,17 @@ class UnitGoldenTest {
           new Footprint.Note(Footprint.Kind.LOOKED_UP, "user/c", ""),
           new Footprint.Note(Footprint.Kind.REPLAYED, "user/b", "digest")));
 
+  private static final JoinedCall LOCKING = new JoinedCall(ID, false, 5, true);
+  private static final Vote OBSERVING = new Vote(
+      "user/b",
+      "result",
+      false,
+      List.of(),
+      List.of(),
+      List.of(
+          new Footprint.Note(Footprint.Kind.SAW_STATE, "user/c", "value version"),
+          new Footprint.Note(Footprint.Kind.SAW_EXISTENCE, "user/d", "value ")));
+
   @Test
   void messages_have_the_released_text() {
     UNITS.assertProducedBy(Stream.concat(
@@ -51,6 +62,8 @@ class UnitGoldenTest {
             line("joined", JOINED.encode()),
             line("vote", vote()),
             line("unchanged", (List<?>) UNCHANGED.encode()),
+            line("locking", LOCKING.text()),
+            line("observing", (List<?>) OBSERVING.encode()),
             line("claims", Claim.text(CLAIMS)))));
   }
 
@@ -62,6 +75,8 @@ class UnitGoldenTest {
     assertThat(CallHeaders.decode(parts("joined"))).isEqualTo(JOINED);
     assertThat(Claim.parse(text("claims"))).isEqualTo(CLAIMS);
     assertThat(Vote.decode("user/b", parts("unchanged"))).isEqualTo(UNCHANGED);
+    assertThat(JoinedCall.parse(text("locking"))).isEqualTo(LOCKING);
+    assertThat(Vote.decode("user/b", parts("observing"))).isEqualTo(OBSERVING);
     UnitScope caller = scope();
     assertThat(caller
             .vote("user/a", true, List.of(), caller.count(Vote.decode("user/b", parts("vote"))))
