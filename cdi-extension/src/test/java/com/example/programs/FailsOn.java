@@ -21,6 +21,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
   /** The commit of 0.1.0-M7. */
   String M7 = "0b7fe460";
 
+  /** The commit of 0.1.0-M8. */
+  String M8 = "b355b744";
+
   String release();
 
   String because();
