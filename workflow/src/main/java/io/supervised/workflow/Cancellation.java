@@ -23,6 +23,9 @@ final class Cancellation {
 
   private boolean raised;
 
+  /** The method whose handler would have run if the last operation had thrown; null if there is none. */
+  private @Nullable String unusedHandler;
+
   Cancellation(
       Journal journal, JournalCursor cursor, Class<?> workflow, @Nullable Operation inDoubt) {
     this.journal = journal;
@@ -77,8 +80,27 @@ final class Cancellation {
   }
 
   Suspension raise() {
+    if (journal.cancelledAt == null) {
+      SkippedHandlers.byError().ifPresent(Messages::logSkippedCatch);
+    }
     raised = true;
     return new Suspension();
+  }
+
+  /** Is called for each recorded operation that the cancellation does not replace. */
+  void pass(Operation recorded) {
+    if (journal.isCancelling() && journal.cancelledAt == null && journal.isLast(recorded)) {
+      unusedHandler = recorded.isCleanUp() || recorded.state == State.FAILED
+          ? null
+          : SkippedHandlers.bySuccess().orElse(null);
+    }
+  }
+
+  /** Is called if it takes effect although the method has returned. */
+  void warnOfUnusedHandler() {
+    if (!raised && unusedHandler != null) {
+      Messages.logUnusedHandler(unusedHandler);
+    }
   }
 
   /** Is called once the code is known to fit the journal, because other code may have raised it too early. */
@@ -88,8 +110,13 @@ final class Cancellation {
     }
   }
 
-  /** Whether the run is cancelled, once its method has ended. An outcome that an earlier signal has decided stands. */
-  boolean decidesOutcome(@Nullable Throwable thrown) {
+  /**
+   * Whether the run is cancelled, once its method has ended. An outcome that an earlier signal has decided stands, and
+   * so does a result if nothing has undone the steps and no compensation could.
+   *
+   * @param mayDiscardResult whether a compensation is registered, or the result is unreliable
+   */
+  boolean decidesOutcome(@Nullable Throwable thrown, boolean mayDiscardResult) {
     if (!journal.isCancelling()) {
       return false;
     } else if (raised
@@ -97,6 +124,8 @@ final class Cancellation {
         || cursor.firstUnwound() != null
         || !(thrown == null || thrown instanceof WorkflowFailure)) {
       return true;
+    } else if (thrown == null && !mayDiscardResult && cursor.firstUnvisited() == null) {
+      return false; // an unvisited operation would be a clean-up that an exception has run
     }
     return journal.operations.stream()
         .filter(each -> each.kind != Kind.CHANGE && !each.isCleanUp())

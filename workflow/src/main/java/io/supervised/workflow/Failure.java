@@ -50,7 +50,14 @@ record Failure(String message, @Nullable String step, List<String> types) {
   /** Whether the node has not executed a call, for a reason that passes. */
   static boolean isRefusal(Throwable thrown) {
     return unwrap(thrown) instanceof NotExecutedException refusal
-        && DeliveryRules.isTransient(refusal);
+        && DeliveryRules.isTransient(refusal)
+        && !imitatesOutage(refusal);
+  }
+
+  /** Whether the application has created an exception of a class by which the node reports an outage or overload. */
+  static boolean imitatesOutage(Throwable thrown) {
+    return DeliveryRules.isTransient(thrown)
+        && FailureReason.of(unwrap(thrown)) == FailureReason.APPLICATION;
   }
 
   static String shorten(String text) {

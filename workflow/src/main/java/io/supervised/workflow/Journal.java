@@ -50,6 +50,7 @@ final class Journal {
   @Nullable
   WorkflowStatus ending;
 
+  /** Before the run has ended, it is not null if the run {@linkplain #isCompleting completes}. */
   @Nullable
   Object result;
 
@@ -77,6 +78,10 @@ final class Journal {
   Operation pending() {
     Operation last = operations.isEmpty() ? null : operations.get(operations.size() - 1);
     return last != null && last.state == State.PENDING ? last : null;
+  }
+
+  boolean isLast(Operation operation) {
+    return operations.get(operations.size() - 1) == operation;
   }
 
   void endPending(State outcome, long now) {
@@ -131,9 +136,26 @@ final class Journal {
     }
   }
 
-  /** Whether a cancellation was requested before the run began to compensate. */
+  /** Whether a cancellation was requested before the outcome was decided. */
   boolean isCancelling() {
-    return cancelledAt != null || (cancellationRequested && failure == null);
+    return cancelledAt != null || (cancellationRequested && !isDecided());
+  }
+
+  /** Whether the run has begun to compensate or to complete. */
+  boolean isDecided() {
+    return failure != null || isCompleting();
+  }
+
+  /** Whether the method has returned, and the code of {@link Steps#onEnd} has recorded an operation since. */
+  boolean isCompleting() {
+    return ending == null ? result != null : ending == WorkflowStatus.COMPLETED;
+  }
+
+  /** It has no field of its own, of which each node of an earlier release would warn. */
+  void setCompleting(boolean completing) {
+    if (ending == null) {
+      result = completing ? Boolean.TRUE : null;
+    }
   }
 
   /** Makes the cancellation take effect here, unless it already has. */

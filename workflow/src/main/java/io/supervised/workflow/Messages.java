@@ -71,6 +71,11 @@ final class Messages {
         + signal + "' within supervised.state.max-size. Send an id instead of a document");
   }
 
+  static UnsupportedOperationException notImplemented(Class<?> steps) {
+    return new UnsupportedOperationException("SUPV08748: " + steps.getName()
+        + " implements Steps without onEnd, so the clean-up would never run. Override that method");
+  }
+
   static CancellationException cancelled() {
     return new CancellationException("SUPV08709: The run was cancelled");
   }
@@ -246,7 +251,20 @@ final class Messages {
   static void logUnknownCleanUps(Class<?> type) {
     warnOnce(
         "SUPV08744: Cannot tell the clean-ups of " + type.getName()
-            + ", so a cancellation can skip a step in its finally blocks. Make its class file available as a resource and give each statement its own line, or use onFailure");
+            + ", so a cancellation can skip a step in its finally blocks. Make its class file available as a resource and give each statement its own line, or use onEnd");
+  }
+
+  static void logSkippedCatch(String method) {
+    warnOnce(
+        "SUPV08746: A cancellation has skipped steps in a handler of WorkflowFailure in " + method
+            + ". If they undo earlier steps, register them with onFailure, which also runs after a cancellation");
+  }
+
+  static void logUnusedHandler(String method) {
+    warnOnce(
+        "SUPV08747: A run was cancelled during its last step, so its compensations run, but not the steps that "
+            + method
+            + " runs only after an exception. If they undo earlier steps, register them with onFailure");
   }
 
   static void logSignalDropped(String run, String signal) {

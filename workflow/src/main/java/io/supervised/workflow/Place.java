@@ -23,7 +23,7 @@ enum Place {
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
   private static final Set<Class<?>> LIBRARY =
-      Set.of(Place.class, Cancellation.class, Replay.class, Steps.class);
+      Set.of(Place.class, SkippedHandlers.class, Cancellation.class, Replay.class, Steps.class);
 
   private static final ClassValue<Optional<CleanUpCode>> CODE = new ClassValue<>() {
     @Override
@@ -73,7 +73,8 @@ enum Place {
     return false;
   }
 
-  private static List<StackFrame> callers() {
+  /** The frames from the operation that this thread has called up to {@code run}. */
+  static List<StackFrame> callers() {
     return STACK.walk(frames -> frames
         .dropWhile(frame -> LIBRARY.contains(frame.getDeclaringClass()))
         .takeWhile(frame -> frame.getDeclaringClass() != Replay.class)

@@ -38,6 +38,9 @@ final class Replay implements Steps {
   /** The captured objects that a step has changed. */
   record Changes(Operation step, List<Object> objects) {}
 
+  /** Code that runs after the method: a compensation, or a clean-up, which also follows a result. */
+  private record Epilogue(Runnable code, boolean isCompensation) {}
+
   private final String id;
   private final Journal journal;
   private final JournalCursor cursor;
@@ -51,7 +54,7 @@ final class Replay implements Steps {
 
   private final Set<String> names = new HashSet<>();
   private final Map<String, Boolean> guards = new HashMap<>();
-  private final Deque<Runnable> compensations = new ArrayDeque<>();
+  private final Deque<Epilogue> epilogues = new ArrayDeque<>();
   private volatile @Nullable Thread thread = Thread.currentThread();
   private @Nullable Operation running;
 
@@ -59,7 +62,12 @@ final class Replay implements Steps {
   private @Nullable Operation lastFailed;
 
   private boolean suspended;
-  private boolean compensating;
+
+  /** Whether a step has changed a captured object, which a cancelled run tolerates because its result is discarded. */
+  private boolean lostChange;
+
+  /** The status with which the run ends after its epilogues; null while the method runs. */
+  private @Nullable WorkflowStatus outcome;
 
   // The findings, for the driver.
   volatile @Nullable StuckException fault;
@@ -75,6 +83,9 @@ final class Replay implements Steps {
 
   @Nullable
   Changes changes;
+
+  /** Whether a fault would be due to a result that has overruled the cancellation. */
+  boolean overruledCancellation;
 
   boolean attempted;
   boolean suspensionCaught;
@@ -110,16 +121,19 @@ final class Replay implements Steps {
       if (failedCleanUp != null) {
         cancellation.recordIfRaised(now());
         throw stopAtCleanUp(failedCleanUp, Set.of());
-      } else if (cancellation.decidesOutcome(thrown)) {
+      } else if (cancellation.decidesOutcome(thrown, lostChange || hasCompensation())) {
         requireVisited("the cancellation", cancellation.position());
+        if (thrown == null) {
+          cancellation.warnOfUnusedHandler();
+        }
         journal.recordCancellation(now());
-        compensate(WorkflowStatus.CANCELLED);
+        finish(WorkflowStatus.CANCELLED, null);
       } else if (thrown instanceof WorkflowFailure failure) {
         if (journal.failure == null) {
           requireVisited("a WorkflowFailure", ALL);
           journal.failure = Failure.of(failure.step().orElse(null), failure);
         }
-        compensate(WorkflowStatus.FAILED);
+        finish(WorkflowStatus.FAILED, null);
       } else if (thrown != null) {
         values.checkCast(thrown);
         boolean mismatch = cursor.firstMissed(ALL) != null;
@@ -130,8 +144,8 @@ final class Replay implements Steps {
         throw stop(Messages.unexpected(thrown, mismatch));
       } else {
         requireNotCleanedUp("its end", cursor.firstUnwound());
-        result = values.store("the run", result, false);
-        end(WorkflowStatus.COMPLETED);
+        overruledCancellation = journal.isCancelling();
+        finish(WorkflowStatus.COMPLETED, values.store("the run", result, false));
       }
     } catch (Suspension unfinished) {
       result = null;
@@ -156,17 +170,31 @@ final class Replay implements Steps {
     return thrown;
   }
 
-  private void compensate(WorkflowStatus outcome) {
-    compensating = true;
-    result = null;
-    Set<String> ofRun = Set.copyOf(names);
-    for (Runnable compensation : compensations) {
-      Throwable thrown = invoke(compensation);
+  private boolean hasCompensation() {
+    return epilogues.stream().anyMatch(Epilogue::isCompensation);
+  }
+
+  private void finish(WorkflowStatus status, @Nullable Object storedResult) {
+    outcome = status;
+    result = storedResult;
+    if (status == WorkflowStatus.COMPLETED) {
+      epilogues.removeIf(Epilogue::isCompensation);
+    }
+    Set<String> ofRun = epilogues.isEmpty() ? Set.of() : Set.copyOf(names);
+    for (Epilogue epilogue : epilogues) {
+      overruledCancellation = false;
+      Throwable thrown = invoke(epilogue.code());
       if (thrown != null) {
         throw stopAtCleanUp(thrown, ofRun);
       }
     }
-    end(outcome);
+    requireVisited("its end", ALL);
+    journal.endPending(State.REMOVED, now());
+    ending = status;
+  }
+
+  private boolean inMethod() {
+    return outcome == null;
   }
 
   /** The step that has caused the exception runs again when the run is resumed, unless its failure is settled. */
@@ -184,13 +212,7 @@ final class Replay implements Steps {
   /** The step whose failure a handler has exchanged for another, which cannot name its cause. */
   private Optional<Operation> stepReplacedBy(Throwable thrown) {
     return Optional.ofNullable(lastFailed)
-        .filter(step -> thrown instanceof WorkflowFailure && (compensating || step.isCleanUp()));
-  }
-
-  private void end(WorkflowStatus outcome) {
-    requireVisited("its end", ALL);
-    journal.endPending(State.REMOVED, now());
-    ending = outcome;
+        .filter(step -> thrown instanceof WorkflowFailure && (!inMethod() || step.isCleanUp()));
   }
 
   // ---- operations
@@ -244,7 +266,7 @@ final class Replay implements Steps {
     checkChanges(step, body);
     if (step.state == State.FAILED) {
       WorkflowFailure failure = new WorkflowFailure(requireNonNull(step.failure));
-      if (!compensating && cancellation.wouldLoseFailureOf(step)) {
+      if (inMethod() && cancellation.wouldLoseFailureOf(step)) {
         throw stopAtCleanUp(failure, Set.of());
       }
       lastFailed = step;
@@ -288,7 +310,10 @@ final class Replay implements Steps {
     if (!self.isActive()) {
       rollback = Messages.interrupted(step); // the node may have interrupted the step
     } else if (step.kind == Kind.UNIT) {
-      rollback = failed;
+      // The node would take it for an outage, and repeat the unit for ever.
+      rollback = Failure.imitatesOutage(failed)
+          ? new WorkflowFailure(Failure.of(step.name, failed))
+          : failed;
     } else if (Failure.isRefusal(failed)) {
       step.time = after(step.refused(failed));
       if (step.refusals == Operation.AFTER_REFUSAL.attempts()) {
@@ -309,9 +334,10 @@ final class Replay implements Steps {
 
   /** An object that this replay has captured too is shared, and has not lost its change. */
   private void checkChanges(Operation step, Step<?> body) {
-    if (changes != null && changes.step() == step && !journal.isCancelling()) {
+    if (changes != null && changes.step() == step) {
       for (Object changed : changes.objects()) {
-        if (!captures.of(body).contains(changed)) {
+        lostChange |= !captures.of(body).contains(changed);
+        if (lostChange && !journal.isCancelling()) {
           throw stop(Messages.changedCapture(step, changed.getClass()));
         }
       }
@@ -356,20 +382,29 @@ final class Replay implements Steps {
     return Optional.ofNullable((T) value);
   }
 
-  private void endIfDue(Operation wait, State outcome) {
+  private void endIfDue(Operation wait, State state) {
     if (wait != due) {
       throw suspend();
     }
-    wait.end(outcome, now());
+    wait.end(state, now());
   }
 
   @Override
   public void onFailure(Runnable compensation) {
-    enter("onFailure");
-    if (compensating) {
-      throw misuse(Messages.misplaced("onFailure", "in a compensation"));
+    register("onFailure", new Epilogue(compensation, true));
+  }
+
+  @Override
+  public void onEnd(Runnable cleanUp) {
+    register("onEnd", new Epilogue(requireNonNull(cleanUp, "cleanUp"), false));
+  }
+
+  private void register(String method, Epilogue epilogue) {
+    enter(method);
+    if (!inMethod()) {
+      throw misuse(Messages.misplaced(method, "in the code of onFailure or onEnd"));
     }
-    compensations.push(compensation);
+    epilogues.push(epilogue);
   }
 
   @Override
@@ -411,7 +446,7 @@ final class Replay implements Steps {
     if (names.contains(name)) {
       throw misuse(Messages.repeatedName(name));
     }
-    Operation found = cursor.visit(kind, name, compensating ? ALL : cancellation.horizon());
+    Operation found = cursor.visit(kind, name, inMethod() ? cancellation.horizon() : ALL);
     boolean cleanUp =
         (found == null || found.cleanUp == null) ? cancellation.isCallerCleanUp() : found.cleanUp;
     if (found != null) {
@@ -421,13 +456,13 @@ final class Replay implements Steps {
     if (!cleanUp) {
       lastFailed = null;
     }
-    if (!compensating && cancellation.replaces(found, cleanUp, signal)) {
+    if (inMethod() && cancellation.replaces(found, cleanUp, signal)) {
       throw cancellation.raise();
     } else if (found == null || found.state == State.PENDING) {
       requireVisited(Operation.label(kind, name), ALL);
-      if (!compensating && !cleanUp) {
+      if (inMethod() && !cleanUp) {
         requireNotCleanedUp(Operation.label(kind, name), cursor.firstUnvisited());
-      } else if (!compensating && found == null) {
+      } else if (inMethod() && found == null) {
         requireNotCleanedUp(Operation.label(kind, name), cursor.firstUnwound());
       }
     }
@@ -440,19 +475,21 @@ final class Replay implements Steps {
     } else if (found.state == State.CANCELLED) {
       throw misuse(Messages.repeatedName(name));
     }
+    cancellation.pass(found);
     return found;
   }
 
   private Operation append(Kind kind, String name, Duration delay, boolean cleanUp) {
     cancellation.recordIfRaised(now());
-    boolean undoing = journal.failure != null || journal.cancellationRequested;
-    if (journal.operations.size() >= (undoing ? 2 : 1) * MAX_OPERATIONS) {
+    boolean closing = !inMethod() || journal.failure != null || journal.cancellationRequested;
+    if (journal.operations.size() >= (closing ? 2 : 1) * MAX_OPERATIONS) {
       throw misuse(Messages.tooManyOperations(name));
     }
     Operation added = new Operation(name, kind, after(delay));
     added.cleanUp = cleanUp;
     journal.endPending(State.REMOVED, now());
     journal.operations.add(added);
+    journal.setCompleting(outcome == WorkflowStatus.COMPLETED);
     return added;
   }
 
@@ -508,7 +545,7 @@ final class Replay implements Steps {
 
   /** A run that was cancelled while it was stuck at this mistake compensates from here. */
   private Suspension misuse(StuckException reason) {
-    return !compensating && running == null && cancellation.replacesMisuse()
+    return inMethod() && running == null && cancellation.replacesMisuse()
         ? cancellation.raise()
         : stop(reason);
   }

@@ -188,7 +188,7 @@ final class RunDriver {
     } else if (request == RunCommand.CANCEL && journal.ending == null) {
       journal.requestCancellation();
       boolean failedCleanUp = journal.needsOperator() && pending != null && pending.isCleanUp();
-      if (journal.failure == null && !failedCleanUp) {
+      if (!journal.isDecided() && !failedCleanUp) {
         wake(journal);
       }
     } else if (request == RunCommand.RESUME && journal.ending == null) {
@@ -269,6 +269,10 @@ final class RunDriver {
     }
     if (replay.suspensionCaught) {
       Messages.logCaughtSuspension(activation.beanClass());
+    }
+    if (replay.fault != null && replay.overruledCancellation) {
+      journal.recordCancellation(now()); // a run that cannot complete can still be cancelled
+      return replay(id, journal, null, null);
     }
     return replay;
   }

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  * <p>An operation that has to wait leaves {@code run} by throwing an {@link Error}. Do not catch it. A misuse, such as
  * a repeated name, a nested step or another thread, leaves the run {@link WorkflowStatus#STUCK}.
  *
- * <p>A cancellation throws that error in place of the next operation that is no clean-up. The operations in a
- * {@code finally} block or in the {@code close()} of a resource still run, once.
+ * <p>A cancellation throws that error in place of the next operation. Undo steps with {@link #onFailure}, and release
+ * resources with {@link #onEnd}. The operations in a {@code finally} block or in the {@code close()} of a resource also
+ * still run, once, if the node can recognize them in the class file.
  */
 public interface Steps {
 
-  /** The maximum number of operations of a run, and also that of its compensating operations and of its signals. */
+  /** The maximum number of operations of a run, and also that of its compensations and clean-ups, and of its signals. */
   int MAX_OPERATIONS = 1_000;
 
   /** The maximum length of the name of an operation or signal, and of the key of a signal. */
@@ -33,7 +34,8 @@ public interface Steps {
    * @param <T> the result
    * @param name of the step
    * @param retry applies to every exception of the body but {@link WorkflowFailure}, also if a future wraps it. A
-   *     call that the node refuses because of overload or an outage uses up no attempt.
+   *     call that the node refuses because of overload or an outage uses up no attempt. An exception that the
+   *     application has created uses one, even if it is an {@link io.supervised.OverloadedException}.
    * @param body passes data on only by its result
    * @return a copy of the result, which may be null
    * @throws WorkflowFailure if the body has thrown one, or its last attempt has failed
@@ -135,6 +137,26 @@ public interface Steps {
    * @param compensation has its effects in steps, as {@code run} does
    */
   void onFailure(Runnable compensation);
+
+  /**
+   * Registers a clean-up, which runs once after {@code run}, whether the run completes, fails or is cancelled.
+   *
+   * <pre>{@code
+   * String server = steps.call("rent", key -> cloud.rent(key));
+   * steps.onEnd(() -> steps.run("release", key -> cloud.release(key, server)));
+   * }</pre>
+   *
+   * <p>Clean-ups and {@linkplain #onFailure compensations} run together in the reverse order of their registration,
+   * and the run ends after them. Once one of them has reached an operation, a cancellation has no effect. If a clean-up
+   * fails, the run is {@link WorkflowStatus#STUCK}, and tries it again when it is resumed; its outcome stays the same.
+   * A run that a bug has made stuck runs its clean-ups only after it is resumed or cancelled.
+   *
+   * @param cleanUp has its effects in steps, as {@code run} does, and registers no further code
+   * @throws UnsupportedOperationException if an application's own implementation does not override this method
+   */
+  default void onEnd(Runnable cleanUp) {
+    throw Messages.notImplemented(getClass());
+  }
 
   /**
    * Guards code that a release has inserted. The answer for one name never changes within a run.

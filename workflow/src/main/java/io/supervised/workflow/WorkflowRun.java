@@ -86,8 +86,9 @@ public final class WorkflowRun<I extends @Nullable Object, R extends @Nullable O
 
   /**
    * Asks the run to stop after its running step, and to compensate. Returns once the request is replicated. It has no
-   * effect on a run that already compensates, that an earlier signal ends, or that ends during this call. It waits for
-   * a running {@linkplain Steps#unit unit}.
+   * effect on a run that already compensates or {@linkplain Steps#onEnd cleans up}, that an earlier signal ends, or
+   * that ends during this call. A run also completes if the running step is its last one and it has registered no
+   * compensation. This method waits for a running {@linkplain Steps#unit unit}.
    *
    * @throws RunNotActiveException if the run does not exist, or has ended in another way
    */

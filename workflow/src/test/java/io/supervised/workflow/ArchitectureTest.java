@@ -13,6 +13,7 @@ import io.supervised.cdi.repetition.ObjectSnapshot;
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.stub.CleanUpCode;
+import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.LambdaCall;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.codec.reflect.ObjectPath;
@@ -36,6 +37,7 @@ class ArchitectureTest {
           .or(belongToAnyOf(
               CleanUpCode.class,
               DeliveryRules.class,
+              ExceptionHandler.class,
               FailureReason.class,
               MessageParser.class,
               LambdaCall.class,

@@ -7,6 +7,8 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.StoreUnavailableException;
+import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.workflow.History.Kind;
 import io.supervised.workflow.Protocol.RunCommand;
 import java.io.IOException;
 import java.util.List;
@@ -30,10 +32,10 @@ class AttemptsTest {
   @Test
   void a_passing_refusal_uses_up_no_attempt_and_delays_no_cancellation() {
     for (Exception refusal : List.of(
-        new OverloadedException("busy"),
-        new StoreUnavailableException("down"),
-        new NotExecutedException("moving"),
-        new CompletionException(new OverloadedException("busy")))) {
+        FailureReason.NODE.attachTo(new OverloadedException("busy")),
+        FailureReason.OUTAGE.attachTo(new StoreUnavailableException("down")),
+        Messages.interrupted(new Operation("nested", Kind.CALL, 0)),
+        new CompletionException(FailureReason.NODE.attachTo(new OverloadedException("busy"))))) {
       SimulatedRun run = attemptOnce(Retry.NEVER, refusal);
       run.fireReminder(false);
       assertThat(run.stored().pending().attempts).isZero();
@@ -46,6 +48,17 @@ class AttemptsTest {
       run.fireReminder(false);
       assertThat(run.stored().ending).isEqualTo(WorkflowStatus.CANCELLED);
     }
+  }
+
+  @Test
+  void a_refusal_that_the_application_has_created_uses_one_up() {
+    assertThat(List.of(
+            new OverloadedException("the carrier has answered 429"),
+            new OverloadedException("its own subclass") {},
+            new NotExecutedException("not today"),
+            new CompletionException(new OverloadedException("in a future"))))
+        .map(thrown -> attemptOnce(Retry.NEVER, thrown).stored().ending)
+        .containsOnly(WorkflowStatus.FAILED);
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -57,7 +58,7 @@ class CancellationTest extends ScriptedRuns {
       });
       // The second round enters its try block before it reaches a step.
       assertEnded(
-          CANCELLED,
+          exit == 3 || exit == 4 ? COMPLETED : CANCELLED,
           exit == 0
               ? new String[] {"first", "after first", "after second"}
               : new String[] {"first", "after first"});
@@ -81,6 +82,27 @@ class CancellationTest extends ScriptedRuns {
     });
     run.cancel();
     assertEnded(CANCELLED, "undo");
+  }
+
+  @Test
+  void a_run_without_a_reliable_result_is_cancelled_although_its_method_has_returned() {
+    id = "unstorable";
+    Scripted.SCRIPTS.put(id, steps -> Stream.empty());
+    run = workflows.of(Scripted.class, id);
+    run.start("");
+    assertStuck("SUPV08714");
+    run.cancel();
+    assertEnded(CANCELLED);
+
+    play(steps -> {
+      List<String> items = new ArrayList<>();
+      steps.run("add", key -> {
+        workflows.of(Scripted.class, steps.id()).cancel();
+        items.add("lost");
+      });
+      items.forEach(item -> effect(steps, item));
+    });
+    assertEnded(CANCELLED);
   }
 
   private AutoCloseable rent(Steps steps, String name, AtomicBoolean down) {
@@ -156,6 +178,7 @@ class CancellationTest extends ScriptedRuns {
       for (boolean lastStep : List.of(false, true)) {
         AtomicBoolean down = new AtomicBoolean(true);
         play(steps -> {
+          steps.onFailure(() -> effect(steps, "refund"));
           try {
             try {
               cancelInStep(steps);
@@ -171,7 +194,7 @@ class CancellationTest extends ScriptedRuns {
         });
         assertStuck("SUPV08713", "down");
         run.resume();
-        assertEnded(CANCELLED, "release");
+        assertEnded(CANCELLED, "release", "refund");
       }
     }
   }
@@ -179,6 +202,7 @@ class CancellationTest extends ScriptedRuns {
   private void playFailingRelease(Consumer<Steps> handler) {
     AtomicBoolean down = new AtomicBoolean(true);
     play(steps -> {
+      steps.onFailure(() -> effect(steps, "refund"));
       try {
         cancelInStep(steps);
       } finally {
@@ -194,14 +218,14 @@ class CancellationTest extends ScriptedRuns {
   @Test
   void a_handler_within_a_clean_up_settles_its_failure_unless_it_throws_another() {
     playFailingRelease(steps -> effect(steps, "alert"));
-    assertEnded(CANCELLED, "alert");
+    assertEnded(CANCELLED, "alert", "refund");
 
     playFailingRelease(steps -> {
       throw new WorkflowFailure("not released");
     });
     assertStuck("SUPV08713", "not released");
     run.resume();
-    assertEnded(CANCELLED, "release");
+    assertEnded(CANCELLED, "release", "refund");
   }
 
   private static boolean failIf(AtomicBoolean bug) {

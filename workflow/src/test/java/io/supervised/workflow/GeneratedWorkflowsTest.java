@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated // it silences a logger
 @Tag("proves:workflow-steps")
 @Tag("proves:workflow-cancellation")
+@Tag("proves:workflow-clean-up")
 @Tag("proves:workflow-stuck")
 class GeneratedWorkflowsTest {
 

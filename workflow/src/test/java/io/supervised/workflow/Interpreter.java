@@ -1,6 +1,7 @@
 package io.supervised.workflow;
 
 import io.supervised.workflow.Program.Shape;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Executes a {@link Program} with Java's own statements, either as a workflow or as plain code. */
@@ -15,6 +16,8 @@ abstract class Interpreter {
   abstract boolean perform(Shape shape, String name, boolean cleanUp);
 
   abstract void onFailure(Runnable compensation);
+
+  abstract void onEnd(Runnable cleanUp);
 
   /** Precedes each statement, and throws if that has a bug. */
   abstract void pass(String name, boolean cleanUp);
@@ -36,7 +39,12 @@ abstract class Interpreter {
       }
       case FAIL -> throw new WorkflowFailure("declined");
       case LOOP -> List.of("x", "y").forEach(item -> execute(code.body(), round + item, cleanUp));
+      case FORWARD_CLOSE -> {
+        Resource helper = body::run;
+        helper.close();
+      }
       case ON_FAILURE -> onFailure(() -> execute(code.body(), round, true));
+      case ON_END -> onEnd(() -> execute(code.body(), round, true));
       case FINALLY -> {
         try {
           body.run();
@@ -53,6 +61,32 @@ abstract class Interpreter {
           if (done) {
             execute(code.handler(), round, true);
           }
+        }
+      }
+      case FINALLY_UNLESS_DONE -> {
+        boolean done = false;
+        try {
+          body.run();
+          done = true;
+        } finally {
+          if (!done) {
+            execute(code.handler(), round, true);
+          }
+        }
+      }
+      case RETHROW -> {
+        try {
+          body.run();
+        } catch (Throwable any) {
+          execute(code.handler(), round, true);
+          throw any;
+        }
+      }
+      case RESOURCE_UNLESS_DONE -> {
+        List<Program> undo = new ArrayList<>(code.handler());
+        try (Resource unused = () -> execute(undo, round, true)) {
+          body.run();
+          undo.clear();
         }
       }
       case RESOURCE -> {

@@ -19,13 +19,22 @@ record Program(Shape shape, String name, List<Program> body, List<Program> handl
     AWAIT,
     FAIL,
     LOOP,
+    FORWARD_CLOSE,
     ON_FAILURE,
+    ON_END,
     FINALLY,
     FINALLY_IF_DONE,
+    FINALLY_UNLESS_DONE,
+    RETHROW,
+    RESOURCE_UNLESS_DONE,
     RESOURCE,
     CATCH_FAILURE,
     CATCH_EXCEPTION,
-    CATCH_THROWABLE
+    CATCH_THROWABLE;
+
+    boolean registers() {
+      return this == ON_FAILURE || this == ON_END;
+    }
   }
 
   static List<Program> generate(Random random) {
@@ -40,7 +49,7 @@ record Program(Shape shape, String name, List<Program> body, List<Program> handl
 
   private static Program statement(Random random, String name, int depth, boolean cleanUp) {
     Shape shape = Shape.values()[random.nextInt(depth == 0 ? OPERATIONS : Shape.values().length)];
-    if (random.nextInt(4) == 0 || (cleanUp && (shape == Shape.FAIL || shape == Shape.ON_FAILURE))) {
+    if (random.nextInt(4) == 0 || (cleanUp && (shape == Shape.FAIL || shape.registers()))) {
       shape = Shape.CALL;
     }
     return new Program(
@@ -48,7 +57,7 @@ record Program(Shape shape, String name, List<Program> body, List<Program> handl
         name,
         shape.compareTo(Shape.LOOP) < 0
             ? List.of()
-            : block(random, name + "b", depth - 1, cleanUp || shape == Shape.ON_FAILURE),
+            : block(random, name + "b", depth - 1, cleanUp || shape.registers()),
         shape.compareTo(Shape.FINALLY) < 0
             ? List.of()
             : block(

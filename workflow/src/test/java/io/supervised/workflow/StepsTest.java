@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Keep;
+import io.supervised.OverloadedException;
+import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.junit.SupervisedCluster;
 import java.io.IOException;
@@ -97,6 +100,38 @@ class StepsTest extends ScriptedRuns {
     assertEnded(FAILED, "found 1");
     assertThat(history().failure()).contains("java.lang.IllegalStateException: sold out");
     assertThat(stocks.get("tea").available()).isEqualTo(9);
+  }
+
+  @SupervisedEntity
+  public static class Quota {
+    @Keep
+    int left;
+
+    public void take() {
+      if (left == 0) {
+        throw new OverloadedException("over the quota");
+      }
+      left--;
+    }
+  }
+
+  @Test
+  void a_refusal_by_the_application_fails_a_unit_and_a_call() {
+    Quota quota = cluster.node(0).supervisor().entities(Quota.class).get("acme");
+    for (Consumer<Steps> refused : List.<Consumer<Steps>>of(
+        steps -> steps.run("take", Retry.NEVER, key -> quota.take()),
+        steps -> steps.unit("take", () -> quota.take()),
+        steps -> steps.unit("take", () -> {
+          stocks.get("quota").add(-1);
+          throw new OverloadedException("over the quota");
+        }))) {
+      start(refused);
+      assertThatThrownBy(() -> resultOf(run))
+          .cause()
+          .hasMessage("over the quota")
+          .matches(failure -> ((WorkflowFailure) failure).causedBy(OverloadedException.class));
+    }
+    assertThat(stocks.get("quota").available()).isEqualTo(10);
   }
 
   @Test

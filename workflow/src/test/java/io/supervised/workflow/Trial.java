@@ -50,6 +50,7 @@ final class Trial {
   private final List<String> effects = new ArrayList<>();
   private final Set<String> attempted = new HashSet<>();
   private final Set<String> inDoubt = new HashSet<>();
+  private final Set<String> reachedOnEnd = new HashSet<>();
   private final List<String> violations = new ArrayList<>();
   private boolean cancelled;
   private boolean cancelledInTime;
@@ -128,8 +129,12 @@ final class Trial {
   private void cancel() {
     cancelled = true;
     cancelInStep = false;
-    cancelledInTime |= run.stored().failure == null;
+    cancelledInTime |= run.stored().failure == null && !hasBegunOnEnd();
     run.post(RunCommand.CANCEL);
+  }
+
+  private boolean hasBegunOnEnd() {
+    return run.stored().operations.stream().anyMatch(each -> reachedOnEnd.contains(each.name));
   }
 
   private boolean has(Defect defect, String name) {
@@ -159,6 +164,7 @@ final class Trial {
 
   private final class Durable extends Interpreter {
     private final Steps steps;
+    private boolean ending;
 
     Durable(Steps steps) {
       this.steps = steps;
@@ -166,6 +172,9 @@ final class Trial {
 
     @Override
     boolean perform(Shape shape, String name, boolean cleanUp) {
+      if (ending) {
+        reachedOnEnd.add(name);
+      }
       Body body = new Body(() -> attempt(shape, name, cleanUp));
       switch (shape) {
         case CALL -> steps.run(name, TWICE, key -> body.code.run());
@@ -181,6 +190,14 @@ final class Trial {
     @Override
     void onFailure(Runnable compensation) {
       steps.onFailure(compensation);
+    }
+
+    @Override
+    void onEnd(Runnable cleanUp) {
+      steps.onEnd(() -> {
+        ending = true;
+        cleanUp.run();
+      });
     }
 
     @Override
@@ -203,7 +220,8 @@ final class Trial {
   /** Takes from the journal only how far the forward operations have come, which waits have timed out, and which clean-ups a bug has run. */
   private final class Plain extends Interpreter {
     private final List<String> expected = new ArrayList<>();
-    private final Deque<Runnable> compensations = new ArrayDeque<>();
+    private final Deque<Runnable> afterFailure = new ArrayDeque<>();
+    private final Deque<Runnable> cleanUps = new ArrayDeque<>();
     private final List<Throwable> failedCleanUps = new ArrayList<>();
     private final Set<String> reached = new HashSet<>();
     private boolean compensating;
@@ -214,28 +232,37 @@ final class Trial {
     void compare() {
       Throwable thrown = thrownBy(() -> execute(scenario.program(), "", false));
       WorkflowStatus status = thrown == null ? WorkflowStatus.COMPLETED : WorkflowStatus.FAILED;
+      boolean undone = thrown != null
+          || afterFailure.size() > cleanUps.size()
+          || unreachedCleanUps().anyMatch(name -> !reachedOnEnd.contains(name));
       if (cancelledInTime
-          && (interrupted || !endsWithSignal || thrown instanceof ArithmeticException)) {
+          && (interrupted
+              || (undone && !endsWithSignal)
+              || thrown instanceof ArithmeticException)) {
         status = WorkflowStatus.CANCELLED;
       }
       boolean hidden = cancelledInTime && thrown != null && isFailedCleanUp(thrown);
-      // The bug has run these, although the corrected code does not reach them.
-      run.stored().operations.stream()
-          .filter(each -> each.unwound && !reached.contains(each.name))
-          .map(each -> each.name)
-          .filter(effects::contains)
-          .forEach(expected::add);
       compensating = true;
-      if (status != WorkflowStatus.COMPLETED) {
-        hidden |= thrownBy(() -> compensations.forEach(Runnable::run)) != null;
-      }
+      Deque<Runnable> registered = status == WorkflowStatus.COMPLETED ? cleanUps : afterFailure;
+      hidden |= thrownBy(() -> registered.forEach(Runnable::run)) != null;
+      unreachedCleanUps().filter(effects::contains).forEach(expected::add);
       require(!hidden, "a failed clean-up leaves the run stuck");
       require(effects.containsAll(expected), "every clean-up runs");
       // The outer clean-ups have overtaken one that had to be corrected.
       require(
           corrected ? effects.size() == expected.size() : effects.equals(expected),
           "the effects are those of plain Java");
+      require(
+          run.stored().ending != WorkflowStatus.CANCELLED || interrupted || undone,
+          "a run is cancelled only if it was undone");
       require(run.stored().ending == status, "the outcome is that of plain Java");
+    }
+
+    /** A defect has run these, although the corrected code does not reach them. */
+    private Stream<String> unreachedCleanUps() {
+      return run.stored().operations.stream()
+          .filter(each -> (each.premature || each.unwound) && !reached.contains(each.name))
+          .map(each -> each.name);
     }
 
     private boolean isFailedCleanUp(Throwable thrown) {
@@ -286,7 +313,13 @@ final class Trial {
 
     @Override
     void onFailure(Runnable compensation) {
-      compensations.push(compensation);
+      afterFailure.push(compensation);
+    }
+
+    @Override
+    void onEnd(Runnable cleanUp) {
+      afterFailure.push(cleanUp);
+      cleanUps.push(cleanUp);
     }
 
     @Override

@@ -15,11 +15,9 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -155,9 +153,7 @@ public final class CleanUpCode {
     // Compilers arrange the handlers of a resource differently, but all of them suppress its
     // exception.
     if (namesOf(code).contains(ADD_SUPPRESSED)) {
-      code.stream()
-          .filter(each -> MethodCode.invoked(each).endsWith(".close()V"))
-          .forEach(found::add);
+      found.addAll(closingsOfResources(code, found));
     }
     Map<AbstractInsnNode, Set<String>> inner = new HashMap<>();
     Map<AbstractInsnNode, Set<String>> outer = new HashMap<>();
@@ -184,6 +180,47 @@ public final class CleanUpCode {
                 outer.getOrDefault(call, Set.of())));
       }
     }
+  }
+
+  /** A resource is a variable that a clean-up closes. The {@code close()} of any other object is an ordinary call. */
+  private static List<AbstractInsnNode> closingsOfResources(
+      List<AbstractInsnNode> code, Set<AbstractInsnNode> cleanUps) {
+    return code.stream()
+        .filter(each -> MethodCode.invoked(each).endsWith(".close()V"))
+        .collect(Collectors.groupingBy(close -> receiverOf(code, code.indexOf(close))))
+        .values()
+        .stream()
+        .filter(closings -> !Collections.disjoint(closings, cleanUps)
+            || endsEmptyTry(code, code.indexOf(closings.get(0))))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Such a resource has no handler. The compiler assigns it, and closes it at once unless it is null. */
+  private static boolean endsEmptyTry(List<AbstractInsnNode> code, int close) {
+    return close >= 4
+        && code.get(close - 2).getOpcode() == Opcodes.IFNULL
+        && code.get(close - 4).equals(receiverOf(code, close));
+  }
+
+  /** Identifies the receiver of a call without arguments. Variables share slots, so the last assignment stands for one. */
+  private static Object receiverOf(List<AbstractInsnNode> code, int call) {
+    AbstractInsnNode source = code.get(call - 1);
+    if (source.getOpcode() == Opcodes.CHECKCAST) {
+      return receiverOf(code, call - 1);
+    } else if (source instanceof FieldInsnNode field) {
+      return field.owner + "." + field.name;
+    } else if (source instanceof VarInsnNode load) {
+      for (int at = call - 2; at >= 0; at--) {
+        if (code.get(at) instanceof VarInsnNode store
+            && store.getOpcode() == Opcodes.ASTORE
+            && store.var == load.var) {
+          return store;
+        }
+      }
+      return load.var;
+    }
+    return source;
   }
 
   private static boolean isCall(AbstractInsnNode instruction) {
@@ -256,7 +293,7 @@ public final class CleanUpCode {
 
     private boolean escapes(int start, int end) {
       return Stream.iterate(start, at -> at < end, at -> at + 1)
-          .anyMatch(at -> returns(at)
+          .anyMatch(at -> new ControlFlow(code).returns(at)
               || successorsOf(at).stream().anyMatch(next -> next < start || next > end));
     }
 
@@ -281,36 +318,11 @@ public final class CleanUpCode {
     }
 
     private List<Integer> successorsOf(int at) {
-      AbstractInsnNode instruction = code.get(at);
-      if (instruction instanceof JumpInsnNode jump) {
-        return jump.getOpcode() == Opcodes.GOTO
-            ? List.of(indexOf(jump.label))
-            : List.of(at + 1, indexOf(jump.label));
-      } else if (instruction instanceof TableSwitchInsnNode table) {
-        return targets(table.labels, table.dflt);
-      } else if (instruction instanceof LookupSwitchInsnNode lookup) {
-        return targets(lookup.labels, lookup.dflt);
-      }
-      return returns(at) || instruction.getOpcode() == Opcodes.ATHROW ? List.of() : List.of(at + 1);
-    }
-
-    private boolean returns(int at) {
-      return code.get(at).getOpcode() >= Opcodes.IRETURN
-          && code.get(at).getOpcode() <= Opcodes.RETURN;
-    }
-
-    private List<Integer> targets(List<LabelNode> cases, LabelNode otherwise) {
-      return Stream.concat(cases.stream(), Stream.of(otherwise))
-          .map(this::indexOf)
-          .toList();
+      return new ControlFlow(code).successorsOf(at);
     }
 
     private int indexOf(LabelNode label) {
-      AbstractInsnNode next = label;
-      while (next != null && next.getOpcode() < 0) {
-        next = next.getNext();
-      }
-      return next == null ? code.size() : code.indexOf(next);
+      return new ControlFlow(code).indexOf(label);
     }
   }
 }
