@@ -191,7 +191,8 @@ public @interface Supervised {
   /**
    * The period in which {@link #maxRestarts()} is counted, by the wall clocks of the child's nodes.
    * A child that fails too slowly to reach the limit is never given up; it is restarted with
-   * exponential backoff, up to {@code supervised.restart.backoff-max}.
+   * exponential backoff, up to {@code supervised.restart.backoff-max}. The node warns if the backoff
+   * alone keeps failing starts from reaching the limit.
    *
    * <p>Default: 5 seconds. Configuration key: {@code supervised.bean.<name>.restart-window}.
    *
@@ -232,6 +233,39 @@ public @interface Supervised {
    * @return {@code when-idle}, {@code never}, or a duration from zero to 365 days
    */
   String rebalance() default "when-idle";
+
+  /**
+   * The labels ({@code supervised.node.labels}) that a node must all have to run this bean's
+   * children. While no member has them, the children keep their state and wait, calls wait until
+   * their deadlines, and the cluster lists the problem {@code labels-unmatched}.
+   *
+   * <pre>{@code
+   * @Supervised(requiredLabels = "gpu")
+   * public class Renderer { ... }
+   * }</pre>
+   *
+   * <p>Each element is a label, a comma-separated list of labels, or {@code off} for none. It may
+   * contain the placeholders <code>${key}</code> and <code>${key:default}</code>. A later release
+   * may add, change or remove labels, and the children then move with their state. Cannot be
+   * combined with {@link #everyNode()} or {@link #onDemand()}.
+   *
+   * <p>Default: none. Configuration key: {@code supervised.bean.<name>.required-labels}.
+   *
+   * @return at most 100 labels, each of 1 to 200 of the characters {@code A-Z a-z 0-9 . _ -}
+   */
+  String[] requiredLabels() default {};
+
+  /**
+   * The labels of the nodes on which this bean's children should run. Among the nodes with the
+   * {@link #requiredLabels()}, they run on those that have the most of these labels, even if that
+   * is none. When a better node joins, they move to it as {@link #rebalance()} allows. The form and
+   * the restrictions are those of {@link #requiredLabels()}.
+   *
+   * <p>Default: none. Configuration key: {@code supervised.bean.<name>.preferred-labels}.
+   *
+   * @return at most 100 labels
+   */
+  String[] preferredLabels() default {};
 
   /**
    * The supervision group of this bean's children, which can span nodes. Its children start in

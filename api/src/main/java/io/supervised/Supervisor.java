@@ -207,9 +207,10 @@ public interface Supervisor {
    * @throws OutcomeUnknownException if there is no confirmation within
    *     {@code supervised.call.deadline} plus the child's shutdown timeout
    * @throws IllegalArgumentException if the name is invalid; if the node is not a member, is
-   *     drained, leaving or not eligible, or lacks the bean; or if the child is an
+   *     drained, leaving or not eligible, or lacks the bean or its required labels; or if the child is an
    *     {@code everyNode} child, has an {@code onlyOn}, {@code withLabel} or {@code nearTo}
-   *     constraint, is the target of a {@code nearTo} constraint, or was given up
+   *     constraint, was placed by the labels of its bean, is the target of a {@code nearTo}
+   *     constraint, or was given up
    */
   void move(String name, String node);
 

@@ -218,7 +218,8 @@ final class Deployment {
       String member = supervised.passivateAfter().isEmpty() ? "maxActive" : "passivateAfter";
       objectTo(type, "has " + member + ", but no state to restore: use expireAfter, or add @Keep");
     }
-    BeanPolicy annotated = AnnotatedPolicy.of(supervised, objection -> objectTo(type, objection));
+    BeanPolicy annotated =
+        AnnotatedPolicy.of(supervised, config::value, objection -> objectTo(type, objection));
     if (entity) {
       annotated = AnnotatedPolicy.ofEntity(type, annotated, objection -> objectTo(type, objection));
     } else if (requireNonNull(types.get(type)).type().isAnnotationPresent(SupervisedEntity.class)) {
@@ -226,6 +227,7 @@ final class Deployment {
     }
     BeanPolicy policy =
         config.policy(name, annotated, AnnotatedPolicy.saysMostRestarts(supervised));
+    AnnotatedPolicy.checkLabels(policy, everyNode, objection -> objectTo(type, objection));
     policy
         .onDemand()
         .ifPresent(

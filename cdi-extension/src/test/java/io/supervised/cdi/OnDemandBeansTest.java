@@ -13,6 +13,7 @@ import io.supervised.engine.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +64,8 @@ class OnDemandBeansTest {
 
   @Test
   void the_default_pattern_matches_a_name_with_a_line_separator() {
-    OnDemand rules = AnnotatedPolicy.of(Page.class.getAnnotation(Supervised.class), objection -> {})
+    OnDemand rules = AnnotatedPolicy.of(
+            Page.class.getAnnotation(Supervised.class), key -> Optional.empty(), objection -> {})
         .onDemand()
         .orElseThrow();
     assertThat("a\u2028b").matches(rules.names());
@@ -98,7 +100,8 @@ class OnDemandBeansTest {
   void what_can_not_be_is_said(String type, String objection) throws ClassNotFoundException {
     List<String> objections = new ArrayList<>();
     Class<?> bean = Class.forName(OnDemandBeansTest.class.getName() + "$" + type);
-    AnnotatedPolicy.of(bean.getAnnotation(Supervised.class), objections::add);
+    AnnotatedPolicy.of(
+        bean.getAnnotation(Supervised.class), key -> Optional.empty(), objections::add);
     assertThat(objections).singleElement().asString().contains(objection);
   }
 

@@ -7,6 +7,7 @@ import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.executor.ServerExecutor;
 import io.supervised.engine.child.executor.ThreadKind;
@@ -16,6 +17,7 @@ import io.supervised.engine.segment.RestartBackoff;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the settings for children that crash or hang, for the node and for each bean. */
 final class SupervisionReader {
@@ -141,7 +143,16 @@ final class SupervisionReader {
         annotated.keepOn(),
         annotated.groupPosition(),
         rebalance(bean, annotated.rebalance()),
-        annotated.onDemand().map(usual -> new OnDemandReader(keys).rules(bean, usual)));
+        annotated.onDemand().map(usual -> new OnDemandReader(keys).rules(bean, usual)),
+        new NodeLabels(
+            labels(of(bean, "required-labels"), annotated.labels().required()),
+            labels(of(bean, "preferred-labels"), annotated.labels().preferred())));
+  }
+
+  private Set<String> labels(String key, Set<String> annotated) {
+    return keys.text(key, LabelList.FORM, given -> LabelList.parse(given).isPresent())
+        .flatMap(LabelList::parse)
+        .orElse(annotated);
   }
 
   private RebalanceRule rebalance(String bean, RebalanceRule annotated) {

@@ -5,18 +5,22 @@ import io.supervised.Strategy;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.cdi.config.LabelList;
 import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.GroupPosition;
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -28,8 +32,16 @@ public final class AnnotatedPolicy {
 
   private AnnotatedPolicy() {}
 
-  /** Reports each invalid value to {@code objections}, and uses the default in its place. */
-  public static BeanPolicy of(Supervised annotation, Consumer<String> objections) {
+  /**
+   * Reports each invalid value to {@code objections}, and uses the default in its place.
+   *
+   * @param config looks up the keys in placeholders
+   */
+  public static BeanPolicy of(
+      Supervised annotation,
+      Function<String, Optional<String>> config,
+      Consumer<String> objections) {
+    Placeholders placeholders = new Placeholders(config);
     return new BeanPolicy(
         annotation.restart(),
         limit(annotation, objections),
@@ -37,7 +49,42 @@ public final class AnnotatedPolicy {
         Set.of(annotation.keepOn()),
         place(annotation, objections),
         rebalance(annotation.rebalance(), objections),
-        onDemand(annotation, objections));
+        onDemand(annotation, objections),
+        new NodeLabels(
+            labels("requiredLabels", annotation.requiredLabels(), placeholders, objections),
+            labels("preferredLabels", annotation.preferredLabels(), placeholders, objections)));
+  }
+
+  private static Set<String> labels(
+      String member, String[] written, Placeholders placeholders, Consumer<String> objections) {
+    Set<String> labels = new HashSet<>();
+    for (String each : written) {
+      try {
+        String text = placeholders.expand(each);
+        LabelList.parse(text)
+            .ifPresentOrElse(
+                labels::addAll,
+                () -> objections.accept("its " + member + " " + Schedules.quote(each, text)
+                    + " is not " + LabelList.FORM + "; correct it"));
+      } catch (IllegalArgumentException unresolved) {
+        objections.accept("has " + member + " '" + each + "', but " + unresolved.getMessage());
+      }
+    }
+    if (labels.size() > LabelList.MAX_LABELS) {
+      objections.accept("has " + labels.size() + " " + member + ": at most " + LabelList.MAX_LABELS
+          + " are allowed; combine several node labels into one");
+    }
+    return labels;
+  }
+
+  /** Checks the node labels of a bean once the configuration has been applied. */
+  public static void checkLabels(
+      BeanPolicy policy, boolean everyNode, Consumer<String> objections) {
+    if (!policy.labels().isEmpty() && (everyNode || policy.onDemand().isPresent())) {
+      objections.accept("has required or preferred labels, which do not apply to "
+          + (everyNode ? "everyNode children" : "on-demand children and entities")
+          + ": remove them from the annotation and the configuration");
+    }
   }
 
   /** Adds the rules of an entity type to the policy of the annotation that it stands for. */

@@ -69,6 +69,7 @@ import io.supervised.engine.segment.command.CommandRouters;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.command.UnreachableLimits;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.directory.Directory;
@@ -87,6 +88,7 @@ import io.supervised.engine.segment.hosting.SegmentThreads;
 import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
 import io.supervised.engine.segment.placement.AddedChildren;
+import io.supervised.engine.segment.placement.DeclaredPlacement;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
@@ -124,6 +126,7 @@ public final class NodeWiring {
   public final RegistryLookup lookup;
   public final ChildNames names;
   public final ChildSpecConverter specifications;
+  private final DeclaredPlacement declaredPlacement;
   public final SegmentHost segments;
   public final Directory directory;
   public final CallExchange calls;
@@ -255,6 +258,7 @@ public final class NodeWiring {
 
     // segments
     this.specifications = new ChildSpecConverter(plan.beans(), plan.codec(formats));
+    this.declaredPlacement = new DeclaredPlacement(plan.beans(), plan.placement(), formats);
     ChildGroups groups = new ChildGroups(plan.beans());
     Map<Integer, List<DeclaredChild>> declared = names.declaredOn(name);
     RouteHistory routeHistory =
@@ -523,13 +527,18 @@ public final class NodeWiring {
   }
 
   private OperationContext operations() {
+    UnreachableLimits limits =
+        new UnreachableLimits(configuration.supervision().backoff(), plan.beans());
+    plan.beans().forEach(bean -> limits.check(ChildSpecConverter.declared(bean)));
     return new OperationContext(
         names,
         specifications,
         directory,
         membership,
         placement,
+        declaredPlacement,
         new MoveRules(loop::state, names, directory, configuration.placement()),
+        limits,
         child -> currentChild.is(child) || calls.router().isAwaitedBy(child),
         child -> currentChild.is(child) && currentChild.get().orElseThrow().terminateWithCommit(),
         calls.router().sender()::checkEffect,
@@ -552,7 +561,7 @@ public final class NodeWiring {
         names::homeOf,
         groups,
         fullName -> scope(fullName).supervisor(),
-        spec -> placement.allows(name, spec),
+        spec -> declaredPlacement.admits(spec) && placement.allows(name, spec),
         (child, spec) -> specifications.arguments(child, spec, host.rollout()),
         specifications::difference,
         configuration.supervision().backoff(),

@@ -13,6 +13,7 @@ import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ClusterRollout;
+import io.supervised.engine.segment.command.LabelledChildMover;
 import io.supervised.engine.segment.command.RolloutEnd;
 import io.supervised.engine.segment.command.StrayChildMover;
 import io.supervised.engine.segment.hosting.SegmentHost;
@@ -55,6 +56,13 @@ record RolloutWiring(
           .forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
       added.check(own.context().directory()::isTerminated);
     });
+
+    LabelledChildMover labelled = new LabelledChildMover(own, loop::state);
+    lifecycle.everyBlockingWhile(
+        own.context().declaredPlacement()::hasLabelledBeans,
+        LabelledChildMover.INTERVAL,
+        () -> labelled.check(segments.inventory()::wanted));
+    lifecycle.reports(labelled::problems);
 
     UnclaimedStates unclaimed = new UnclaimedStates(loop::state, lookup);
     lifecycle.everyBlocking(UnclaimedStates.INTERVAL, unclaimed::check);

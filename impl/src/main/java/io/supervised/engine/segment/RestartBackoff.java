@@ -40,6 +40,15 @@ public record RestartBackoff(Duration initial, Duration max) {
     return Duration.ofMillis(Math.round(delay().after(ends) * (1 + random) / 2));
   }
 
+  /** The sum of the delays after so many consecutive ends, if each has the same random number. */
+  public Duration total(int ends, double random) {
+    Duration total = Duration.ZERO;
+    for (int end = 1; end <= ends; end++) {
+      total = total.plus(nextDelay(end, random));
+    }
+    return total;
+  }
+
   private Backoff delay() {
     return new Backoff(initial.toMillis(), max.toMillis());
   }

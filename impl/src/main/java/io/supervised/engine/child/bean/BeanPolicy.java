@@ -16,6 +16,7 @@ import java.util.Set;
  * @param groupPosition their position in a group, if any
  * @param rebalance whether they may be moved for rebalancing
  * @param onDemand the settings for starting an absent child when it is called; empty if that is disabled
+ * @param labels the labels of the nodes on which they run
  */
 public record BeanPolicy(
     Restart restart,
@@ -24,7 +25,8 @@ public record BeanPolicy(
     Set<Class<? extends Throwable>> keepOn,
     Optional<GroupPosition> groupPosition,
     RebalanceRule rebalance,
-    Optional<OnDemand> onDemand) {
+    Optional<OnDemand> onDemand,
+    NodeLabels labels) {
 
   /** The policy of a bean that declares no settings. */
   public static final BeanPolicy DEFAULT = new BeanPolicy(
@@ -47,10 +49,43 @@ public record BeanPolicy(
     keepOn = Set.copyOf(keepOn);
   }
 
+  /** Creates a policy for children that run on any node. */
+  public BeanPolicy(
+      Restart restart,
+      RestartLimit limit,
+      Optional<Duration> shutdownTimeout,
+      Set<Class<? extends Throwable>> keepOn,
+      Optional<GroupPosition> groupPosition,
+      RebalanceRule rebalance,
+      Optional<OnDemand> onDemand) {
+    this(
+        restart,
+        limit,
+        shutdownTimeout,
+        keepOn,
+        groupPosition,
+        rebalance,
+        onDemand,
+        NodeLabels.NONE);
+  }
+
+  /** Returns a copy with other node labels. */
+  public BeanPolicy withLabels(NodeLabels other) {
+    return new BeanPolicy(
+        restart, limit, shutdownTimeout, keepOn, groupPosition, rebalance, onDemand, other);
+  }
+
   /** Returns a copy for children that start on demand. */
   public BeanPolicy withOnDemand(OnDemand settings) {
     return new BeanPolicy(
-        restart, limit, shutdownTimeout, keepOn, groupPosition, rebalance, Optional.of(settings));
+        restart,
+        limit,
+        shutdownTimeout,
+        keepOn,
+        groupPosition,
+        rebalance,
+        Optional.of(settings),
+        labels);
   }
 
   /** Whether this exception from a called method crashes the child. A failed call to another child is not a crash. */

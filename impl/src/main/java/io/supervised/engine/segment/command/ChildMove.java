@@ -50,9 +50,19 @@ record ChildMove(
 
   /** The same for a child whose stored constraint says more than that of its placement group. */
   CompletableFuture<Reply> decide(RegistrarClient client, String constraint) {
-    CompletableFuture<Integer> destination = target == null
+    return decide(client, destination(), constraint);
+  }
+
+  /** The segment to which the target leads this child. */
+  CompletableFuture<Integer> destination() {
+    return target == null
         ? CompletableFuture.completedFuture(operations.context().names().homeOf(child))
         : operations.placedStart().segment(description, child, target);
+  }
+
+  /** As {@link #decide(RegistrarClient, String)}, for a child that follows another one to its segment. */
+  CompletableFuture<Reply> decide(
+      RegistrarClient client, CompletableFuture<Integer> destination, String constraint) {
     return destination
         .thenCompose(segment -> client
             .send(description, RegistrarNames.of(segment), Registrar::ready)

@@ -137,6 +137,7 @@ public record ChildOperations(
 
   private StartOrder startCommand(ChildSpec<?> spec, StoredSpec stored) {
     context.membership().check(spec.name());
+    context.limits().check(stored);
     StartOrder command = new StartOrder(spec.name(), UUID.randomUUID(), stored.encoded());
     if (StartBatches.bytes(command) > context.maxBytes() / 2) {
       // also checked for a local start: the result must not depend on which node holds the name

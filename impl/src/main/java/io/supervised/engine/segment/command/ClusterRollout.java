@@ -87,7 +87,11 @@ public final class ClusterRollout implements Rollout {
     byName.forEach((name, bean) -> bean.state()
         .ifPresent(
             rules -> labels.add(new StateLabel(name, rules.version(), rules.fingerprint()))));
-    return placement.with(byName.keySet()).announcing(labels);
+    PlacementOptions announced = placement.with(byName.keySet()).announcing(labels);
+    for (Map.Entry<String, SupervisedBean> bean : byName.entrySet()) {
+      announced = announced.fitting(bean.getKey(), bean.getValue().policy().labels());
+    }
+    return announced;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.command;
 
-import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
@@ -10,6 +9,7 @@ import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.FitLabels;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.engine.segment.placement.ReleaseVisit;
 import io.supervised.engine.segment.placement.StateLabel;
@@ -45,7 +45,7 @@ public record MoveRules(
 
   private static void checkConstraint(String child, String where) {
     if (!mayMove(where)) {
-      String text = ConstraintText.read(where).map(Constraint::toString).orElse(where);
+      String text = ConstraintText.read(where).map(BeanLabels::text).orElse(where);
       throw OperationLog.LOG.boundByConstraint(child, text);
     }
   }
@@ -62,6 +62,9 @@ public record MoveRules(
     if (BeanLabels.lacks(target, bean)) {
       throw OperationLog.LOG.nodeWithoutBean(child, target.name(), bean);
     }
+    FitLabels.required(List.of(target), bean).ifPresent(labels -> {
+      throw DeclarationLog.LOG.unfitTarget(child, target.name(), labels);
+    });
     StateLabel.of(target, bean).ifPresent(release -> {
       int stored = directory.stateVersion(child);
       if (stored > release.version()) {

@@ -4,6 +4,7 @@ import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.NodeNameValidator;
+import io.supervised.engine.segment.placement.DeclaredPlacement;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -31,7 +32,9 @@ public record OperationContext(
     Directory directory,
     NodeNameValidator membership,
     PlacementFeed placement,
+    DeclaredPlacement declaredPlacement,
     MoveRules moves,
+    UnreachableLimits limits,
     Predicate<String> isCalledFromChild,
     Predicate<String> terminatesItself,
     Consumer<Supplier<String>> effectCheck,

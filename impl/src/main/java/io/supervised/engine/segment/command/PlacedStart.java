@@ -5,6 +5,7 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.StartResult;
+import io.supervised.engine.core.State;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
@@ -13,7 +14,10 @@ import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.DeclaredPlacement;
+import io.supervised.engine.segment.placement.FitLabels;
 import io.supervised.engine.segment.placement.PlacementGroups;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,7 +61,10 @@ record PlacedStart(
   /** The segment of a name for a constraint. */
   CompletableFuture<Integer> segment(String description, String name, Constraint constraint) {
     if (constraint instanceof NearTo near) {
-      return CompletableFuture.completedFuture(near(name, near.child()));
+      int segment = near(name, near.child());
+      return labelsOf(near.child(), segment)
+          .map(group -> segment(description, near.child(), group))
+          .orElseGet(() -> CompletableFuture.completedFuture(segment));
     }
     if (constraint instanceof OnlyOn only) {
       context.membership().warnIfAbsent(name, only.node());
@@ -78,6 +85,20 @@ record PlacedStart(
           context.placement().settled(text, reply.asNumber());
           return PlacementGroups.segment(context.hashSegments(), reply.asNumber(), name);
         });
+  }
+
+  /** The constraint that the labels of its bean give a child. Right after its start, the child has not yet moved to their group. */
+  private Optional<Constraint> labelsOf(String child, int segment) {
+    State now = context.directory().state().get();
+    return now.routes()
+        .holder(segment)
+        .flatMap(now::member)
+        .filter(holder -> DeclaredPlacement.hasLabelledBeans(now.members()))
+        .flatMap(holder -> context
+            .directory()
+            .specOrDeclaration(child)
+            .filter(spec -> context.declaredPlacement().belongsToGroup(spec, holder)))
+        .map(spec -> FitLabels.where(spec.bean()));
   }
 
   private int near(String name, String other) {

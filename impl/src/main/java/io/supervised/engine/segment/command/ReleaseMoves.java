@@ -3,6 +3,7 @@ package io.supervised.engine.segment.command;
 import io.supervised.Constraint;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.FitLabels;
 import io.supervised.engine.segment.placement.ReleaseVisit;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,8 +17,20 @@ record ReleaseMoves(ChildOperations operations) {
   Optional<String> movableConstraint(String child) {
     Optional<StoredSpec> spec = operations.context().directory().specOf(child);
     return Optional.of(spec.map(StoredSpec::constraint).orElse(StoredSpec.ANYWHERE))
-        .filter(constraint ->
-            operations.context().names().nodeIn(child) == null && MoveRules.mayMove(constraint));
+        .filter(constraint -> operations.context().names().nodeIn(child) == null
+            && (MoveRules.mayMove(constraint)
+                || spec.filter(this::fitsAllMembers).isPresent()));
+  }
+
+  /** A visit leads to any node of a release, so the labels of a bean allow it only if they exclude no node. */
+  private boolean fitsAllMembers(StoredSpec spec) {
+    OperationContext context = operations.context();
+    return FitLabels.isFollowedBy(spec.constraint())
+        && context
+            .declaredPlacement()
+            .eligible(context.directory().state().get().members())
+            .stream()
+            .noneMatch(member -> FitLabels.isUnfit(member.labels(), spec.bean()));
   }
 
   /** Whether other children must run near a child. */

@@ -33,15 +33,13 @@ public final class StrayChildMover {
   /** The period of {@link #check} while the beans of the members differ. */
   public static final Duration INTERVAL = Duration.ofMillis(200);
 
-  private static final int MAX_IN_FLIGHT = 100;
-
   /** If all nodes have the same beans, checks are rare: only children whose bean no node has remain. */
   private static final int CHECK_INTERVAL_WITH_SAME_BEANS = 20;
 
   private final ChildOperations operations;
   private final Supplier<State> state;
   private final List<DeclaredChild> declared;
-  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+  private final CommandsInFlight inFlight = new CommandsInFlight();
   private final Set<String> missingBeans = ConcurrentHashMap.newKeySet();
   private List<Member> members = List.of(); // at the last check
   private volatile boolean beansDiffer;
@@ -153,21 +151,11 @@ public final class StrayChildMover {
     return present;
   }
 
-  /** Sends one command for each child at a time; a later check retries a failed one. */
   private void begin(String child, Supplier<CompletableFuture<?>> command) {
-    if (inFlight.size() < MAX_IN_FLIGHT && inFlight.add(child)) {
-      CompletableFuture<?> sent;
-      try {
-        sent = command.get();
-      } catch (RuntimeException refused) {
-        sent = CompletableFuture.failedFuture(refused);
-      }
-      var unused = sent.whenComplete((reply, failure) -> {
-        inFlight.remove(child);
-        if (failure != null) {
-          OperationLog.LOG.debugf(failure, "child %s is still on a node without its bean", child);
-        }
-      });
-    }
+    inFlight.begin(
+        child,
+        command,
+        failure -> OperationLog.LOG.debugf(
+            failure, "child %s is still on a node without its bean", child));
   }
 }

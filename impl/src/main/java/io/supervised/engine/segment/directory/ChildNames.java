@@ -9,6 +9,7 @@ import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.RegistrarNames;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,9 +82,14 @@ public record ChildNames(
 
   /** Whether a bean has a child of that name which any node may run. */
   boolean declares(String child) {
+    return beanDeclaring(child).isPresent();
+  }
+
+  Optional<SupervisedBean> beanDeclaring(String child) {
     return beans.stream()
         .filter(bean -> bean.autoStart() && !bean.everyNode())
-        .anyMatch(bean -> declares(bean, child));
+        .filter(bean -> declares(bean, child))
+        .findFirst();
   }
 
   private static boolean declares(SupervisedBean bean, String child) {

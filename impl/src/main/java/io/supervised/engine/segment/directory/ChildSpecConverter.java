@@ -19,6 +19,7 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.FitLabels;
 import io.supervised.engine.segment.placement.ReleaseVisit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,6 +137,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
     }
     ConstraintText.read(ReleaseVisit.without(stored.constraint()))
         .filter(where -> BeanLabels.beanIn(where).isEmpty()) // not set by a user
+        .filter(where -> FitLabels.beanIn(where).isEmpty())
         .ifPresent(where -> constrain(spec, where));
     return spec.build();
   }
@@ -211,6 +213,6 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
   public static String where(StoredSpec spec) {
     return spec.constraint().equals(StoredSpec.ANYWHERE)
         ? "anywhere"
-        : ConstraintText.read(spec.constraint()).map(Object::toString).orElse(spec.constraint());
+        : ConstraintText.read(spec.constraint()).map(BeanLabels::text).orElse(spec.constraint());
   }
 }

@@ -195,6 +195,11 @@ public record Directory(
     return entry(name).flatMap(this::specOf);
   }
 
+  /** As {@link #specOf(String)}, and also for a declared child that has never run. */
+  public Optional<StoredSpec> specOrDeclaration(String name) {
+    return specOf(name).or(() -> names.beanDeclaring(name).map(ChildSpecConverter::declared));
+  }
+
   /** As {@link RegistryLookup#stateVersion}. */
   public int stateVersion(String name) {
     return new RegistryLookup(registry, names::homeOf).stateVersion(name);

@@ -12,11 +12,13 @@ import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.FitLabels;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the placement of a child. */
@@ -35,11 +37,14 @@ public record PlacementExplainer(
           + (holder.isEmpty() ? ", which is not a member" : "");
       return new Explanation(name, segment, holder, candidates, List.of(), child, why);
     }
-    Optional<String> stored = directory.specOf(name).map(StoredSpec::constraint);
+    Optional<StoredSpec> spec = directory.specOrDeclaration(name);
+    Optional<String> bean = spec.map(StoredSpec::bean);
+    Optional<String> stored = spec.map(StoredSpec::constraint);
     Optional<Constraint> constraint = stored.flatMap(ConstraintText::read);
     Optional<Constraint> effective = stored.flatMap(ConstraintText::effective);
-    List<ClusterNode> candidates = candidates(now, segment, effective);
+    List<ClusterNode> candidates = candidates(now, segment, effective, bean);
     String reason = why(now, segment, holder.orElse(null), candidates, constraint, effective)
+        + (candidates.isEmpty() ? missingLabels(now, bean, effective) : "")
         + moveCondition(now, holder, candidates, child)
         + (directory.passivated().contains(name)
             ? "; the child is passivated until its next call"
@@ -66,11 +71,14 @@ public record PlacementExplainer(
   }
 
   /** The node that the placement prefers, then the others that are eligible and satisfy the constraint. */
-  private List<ClusterNode> candidates(State now, int segment, Optional<Constraint> constraint) {
+  private List<ClusterNode> candidates(
+      State now, int segment, Optional<Constraint> constraint, Optional<String> bean) {
     NodeId preferred = now.destinations().get(segment);
     List<ClusterNode> candidates = new ArrayList<>();
     for (Member member : now.members()) {
-      if (options.isEligible(member) && satisfies(constraint, member)) {
+      if (options.isEligible(member)
+          && satisfies(constraint, member)
+          && bean.filter(its -> FitLabels.isUnfit(member.labels(), its)).isEmpty()) {
         candidates.add(member.id().equals(preferred) ? 0 : candidates.size(), member.asNode());
       }
     }
@@ -116,6 +124,18 @@ public record PlacementExplainer(
       why.append("; this node has no quorum, so this information may be stale");
     }
     return why.toString();
+  }
+
+  /** The labels that the child's bean requires, or else the bean of the child that it runs near. */
+  private static String missingLabels(
+      State now, Optional<String> bean, Optional<Constraint> effective) {
+    return Stream.concat(bean.stream(), effective.flatMap(FitLabels::beanIn).stream())
+        .flatMap(each -> FitLabels.required(now.members(), each)
+            .map(labels -> "; it waits for a node with the labels " + labels + ", which bean '"
+                + each + "' requires")
+            .stream())
+        .findFirst()
+        .orElse("");
   }
 
   private static String missing(State now, Optional<Constraint> effective) {

@@ -6,14 +6,17 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.WantedChild;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists the children in the segments of this node, for operators and rollouts. Thread-safe. */
@@ -29,6 +32,16 @@ public record ChildInventory(SegmentTable segments, SegmentPlan plan, SegmentThr
         .forEach(segment -> segment
             .supervisor()
             .forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
+  }
+
+  /** The children that should run here, whether or not they can, and whose specification matches. Blocks. */
+  public List<WantedChild> wanted(Predicate<StoredSpec> specified) {
+    List<WantedChild> found = new ArrayList<>();
+    threads.execute(() -> segments
+        .values()
+        .forEach(segment -> segment.supervisor().forEachWantedMatching(specified, found::add)));
+    CompletableFuture<List<WantedChild>> visited = new CompletableFuture<>();
+    return threads.execute(() -> visited.complete(found)) ? Waits.join(visited) : List.of();
   }
 
   /** The active and passivated children in the selected segments of placement groups. Blocks. */

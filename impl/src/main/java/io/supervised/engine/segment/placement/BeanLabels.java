@@ -29,7 +29,7 @@ public final class BeanLabels {
   }
 
   /** Encodes the name, because a comma separates the labels in the text of a constraint. */
-  private static String label(String bean) {
+  static String label(String bean) {
     return PREFIX + URLEncoder.encode(bean, StandardCharsets.UTF_8);
   }
 
@@ -51,6 +51,8 @@ public final class BeanLabels {
   public static String text(Constraint constraint) {
     return beanIn(constraint)
         .map(bean -> "on a node with its bean '" + bean + "'")
+        .or(() -> FitLabels.beanIn(constraint)
+            .map(bean -> "where the node labels of bean '" + bean + "' lead"))
         .or(() -> ReleaseVisit.rankIn(constraint)
             .map(rank -> "on another release until the rollout ends"))
         .orElseGet(constraint::toString);

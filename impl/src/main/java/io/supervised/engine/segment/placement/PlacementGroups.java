@@ -75,12 +75,19 @@ public record PlacementGroups(
     return owners;
   }
 
-  /** The groups of visits outlive a rollout, so the next one finds them on the nodes of the wrong release. */
+  /**
+   * The groups of visits outlive a rollout, so the next one finds them on the nodes of the wrong release. The group of a bean's labels
+   * runs nothing on a node that lacks them.
+   */
   @Override
   public boolean isMisplaced(int segment, Member holder, List<Member> members) {
     int group = group(hashed, segment);
     Constraint constraint =
         segment < hashed || group >= constraints.size() ? null : constraints.get(group);
+    if (constraint != null && FitLabels.beanIn(constraint).isPresent()) {
+      return !suits(constraint, holder.name(), holder.labels())
+          && matchesAny(constraint, members.stream().filter(eligible).toList());
+    }
     return constraint != null
         && ReleaseVisit.rankIn(constraint).stream()
             .flatMap(rank ->
@@ -127,6 +134,8 @@ public record PlacementGroups(
         segment,
         ReleaseVisit.rankIn(constraint)
             .map(rank -> ReleaseVisit.membersOf(rank, candidates).stream())
+            .or(() ->
+                FitLabels.beanIn(constraint).map(bean -> FitLabels.best(candidates, bean).stream()))
             .orElseGet(() -> candidates.stream()
                 .filter(member -> suits(constraint, member.name(), member.labels()))));
   }
@@ -143,7 +152,10 @@ public record PlacementGroups(
     if (constraint instanceof OnlyOn only) {
       return only.node().equals(node);
     }
-    return !(constraint instanceof WithLabels with) || labels.containsAll(with.labels());
+    return FitLabels.beanIn(constraint)
+        .map(bean -> FitLabels.mayRun(labels, bean))
+        .orElseGet(
+            () -> !(constraint instanceof WithLabels with) || labels.containsAll(with.labels()));
   }
 
   private static boolean matchesAny(Constraint constraint, List<Member> members) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.placement;
 
+import io.supervised.engine.child.bean.NodeLabels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.Collection;
@@ -38,6 +39,13 @@ public record PlacementOptions(Set<String> labels, Set<String> eligible) {
   public PlacementOptions announcing(Collection<StateLabel> states) {
     Set<String> all = new HashSet<>(labels);
     states.forEach(state -> all.add(state.text()));
+    return new PlacementOptions(all, eligible);
+  }
+
+  /** The same for a node with a bean that declares these labels. */
+  public PlacementOptions fitting(String bean, NodeLabels declared) {
+    Set<String> all = new HashSet<>(labels);
+    all.addAll(FitLabels.of(bean, declared, labels));
     return new PlacementOptions(all, eligible);
   }
 

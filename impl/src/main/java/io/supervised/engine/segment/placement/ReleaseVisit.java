@@ -60,10 +60,11 @@ public record ReleaseVisit(int rank, Set<String> visited, String former) {
     return rankIn(constraint).isPresent() || BeanLabels.beanIn(constraint).isPresent();
   }
 
-  /** The constraint that a user has set for a child that may move, as text. */
+  /** The constraint that a user or a bean has set for a child that may move, as text. */
   public static String formerOf(String text) {
     String former = without(text);
     return ConstraintText.read(former).orElse(null) instanceof OnNode
+            || FitLabels.isFollowedBy(former)
         ? former
         : StoredSpec.ANYWHERE;
   }

@@ -24,6 +24,7 @@ public final class Policies {
         policy.keepOn(),
         position,
         rule,
-        policy.onDemand());
+        policy.onDemand(),
+        policy.labels());
   }
 }
