@@ -16,6 +16,7 @@ import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.LogCapture;
@@ -81,6 +82,14 @@ class StaleMemberTest {
             .call(counter -> counter.add(0)))
         .isInstanceOf(NotExecutedException.class);
     assertThat(problems()).contains("SUPV07908", ports.get(0).toString());
+    assertThat(returning.problems().all())
+        .filteredOn(problem -> problem.message().matches("SUPV0(7908|1161).*"))
+        .hasSize(2)
+        .allMatch(problem -> problem.message().endsWith(EngineLog.LOG.keepEvictedNodes()));
+    assertThat(log.with("SUPV01160"))
+        .isNotEmpty()
+        .allMatch(line ->
+            line.contains(EngineLog.LOG.reconnectSilentNode(EngineLog.LOG.startEndedNode())));
     second.heal();
     awaitBalance();
     assertThat(problems()).doesNotContain("SUPV07908");

@@ -89,7 +89,8 @@ public final class AwaitedNodes {
         ? "a member may be stopped or too busy to respond; restart this node, or raise"
             + " supervised.node.start-timeout"
         : "no response from " + silent
-            + ", where a node may be running; start the nodes there, or stop any hung process there";
+            + ", where a node may be running; start the nodes there, or restore the connection. Stop a hung process"
+            + " there only if a store has its data, or the data may be lost";
   }
 
   private boolean areTooFew() {

@@ -91,7 +91,7 @@ record HostListAdmission(
     }
     if (!isExclusive(0)) {
       return Optional.of(
-          "both lists could bootstrap a cluster, so this change needs a full restart");
+          "both lists could bootstrap a cluster, so this change needs a full restart, which loses all state without a store");
     }
     if (!added.stream().allMatch(this::isPrepared)) { // against two lists that can bootstrap
       return Optional.of(

@@ -23,6 +23,7 @@ import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumRegained;
 import io.supervised.engine.node.health.NodeMonitor;
+import io.supervised.engine.node.health.RestartAdvice;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
@@ -135,7 +136,8 @@ final class MembershipEffects {
             member.name(),
             NodePorts.of(member.address()),
             departure == DepartureKind.DIED ? "has died" : "stopped responding and was evicted",
-            nodes(change.members()));
+            nodes(change.members()),
+            RestartAdvice.forAbsent(member, departure == DepartureKind.DIED));
       }
     }
     change.added().forEach(member -> events.postNodeEvent(new NodeUp(member.asNode())));

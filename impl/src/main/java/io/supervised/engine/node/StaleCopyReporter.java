@@ -4,6 +4,7 @@ import io.supervised.engine.cluster.log.ClusterLog;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Address;
+import io.supervised.engine.node.health.RestartAdvice;
 import io.supervised.engine.problem.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -20,8 +21,8 @@ final class StaleCopyReporter {
     if (awaited.isEmpty()) {
       problem = Optional.empty();
     } else if (problem.isEmpty()) {
-      String message =
-          ClusterLog.LOG.dataOnEvictedNodes(awaited.stream().map(NodePorts::of).toList());
+      String message = ClusterLog.LOG.dataOnEvictedNodes(
+          awaited.stream().map(NodePorts::of).toList(), RestartAdvice.forAwaited(state.self()));
       ClusterLog.LOG.error(message);
       int segments = state.self().settings().segments();
       problem = Optional.of(new Problem("state-unavailable", message, segments, Instant.now()));

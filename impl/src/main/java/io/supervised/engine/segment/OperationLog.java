@@ -41,8 +41,9 @@ public interface OperationLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 51,
-      value = "Child '%s' waits for node '%s', which is not a member; members: %s. Start that node."
-          + " If the node name is wrong, terminate the child and start one under another name")
+      value =
+          "Child '%s' waits for node '%s', which is not a member; members: %s. Start that node. If the node name is"
+              + " wrong, terminate the child, which deletes any state, and start one under another name")
   void waitsForNode(String child, String node, List<String> members);
 
   @Message(
@@ -103,8 +104,9 @@ public interface OperationLog extends BasicLogger {
 
   @Message(
       id = 61,
-      value = "Child '%s' cannot be moved, because the children %s must run near it. Terminate them"
-          + " first, or start all of them elsewhere")
+      value =
+          "Child '%s' cannot be moved, because the children %s must run near it. Start all of them elsewhere, or"
+              + " terminate them first, which deletes their states")
   IllegalArgumentException boundToNearChildren(String child, List<String> near);
 
   @Message(
@@ -169,18 +171,20 @@ public interface OperationLog extends BasicLogger {
 
   @Message(
       id = 71,
-      value = "Nodes %s of cluster '%s' probably run a different application from node '%s': %s."
-          + " Members share all children with equal names, and their state. Set a different"
-          + " supervised.cluster.name for each application. If these are releases of one"
-          + " application, list renamed beans and moved classes in @FormerNames")
+      value =
+          "Nodes %s of cluster '%s' probably run a different application from node '%s': %s. Members share all"
+              + " children with equal names, and their state. Set a different supervised.cluster.name for each application,"
+              + " and keep the present one for the owner of the data, because a new name starts empty. If these are"
+              + " releases of one application, list renamed beans and moved classes in @FormerNames")
   String otherApplication(Collection<String> nodes, String cluster, String self, String reason);
 
   @Message(
       id = 74,
-      value = "A different application has probably used this node's store: %s. Both read and"
-          + " overwrite the state of children with equal names. Set a different"
-          + " supervised.cluster.name for each application. If that was an earlier release of this"
-          + " application, keep the cluster name; the next start does not report it again")
+      value =
+          "A different application has probably used this node's store: %s. Both read and overwrite the state of"
+              + " children with equal names. Set a different supervised.cluster.name for each application, and keep the"
+              + " present one for the owner of the data, because a new name starts empty. If that was an earlier release of"
+              + " this application, keep the cluster name; the next start does not report it again")
   String storeOfOtherApplication(String reason);
 
   @Message(id = Message.NONE, value = "bean '%s' has the class %s there, and %s here")
@@ -195,8 +199,9 @@ public interface OperationLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 72,
-      value = "No member has the bean '%s', so child '%s' and the bean's other children do not run,"
-          + " and calls to them wait. Start a node with that bean, or terminate them")
+      value =
+          "No member has the bean '%s', so child '%s' and the bean's other children do not run, and calls to them"
+              + " wait. Start a node with that bean, or terminate them if their states may be deleted")
   void noMemberWithBean(String bean, String child);
 
   @Message(
@@ -256,8 +261,9 @@ public interface OperationLog extends BasicLogger {
   @Message(
       id = 3330,
       value =
-          "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so %s refuses new children."
-              + " Terminate children, or raise -Xmx or supervised.memory.limit. Passivated children leave the heap only with a working store")
+          "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so %s refuses new children. Raise"
+              + " -Xmx or supervised.memory.limit, or terminate children whose states may be deleted. Before a restart, see"
+              + " 'Restart a node safely' in cluster.md. Passivated children leave the heap only with a working store")
   String low(String node, long usedMegabytes, long maxMegabytes, String scope);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -293,8 +299,9 @@ public interface OperationLog extends BasicLogger {
 
   @Message(
       id = 30,
-      value = "Child '%s' already exists with a different specification: %s; requested: %s. Choose"
-          + " another name, or terminate the existing child first")
+      value =
+          "Child '%s' already exists with a different specification: %s; requested: %s. Choose another name, or"
+              + " terminate the existing child first, which deletes its state")
   ChildConflictException conflict(String child, String present, String wanted);
 
   @Message(

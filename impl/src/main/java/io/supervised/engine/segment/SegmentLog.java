@@ -58,9 +58,10 @@ public interface SegmentLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 356,
-      value = "The registry entry of child '%s' was written by a newer version and cannot be read."
-          + " The entry is unchanged, the child does not run here, and operations on it wait."
-          + " Upgrade this node, or stop it so that a newer node takes over")
+      value =
+          "The registry entry of child '%s' was written by a newer version and cannot be read. The entry is"
+              + " unchanged, the child does not run here, and operations on it wait. Upgrade or stop this node while a"
+              + " newer node is a member, which then takes over")
   void unread(String child);
 
   @Message(

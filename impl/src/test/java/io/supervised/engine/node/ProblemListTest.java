@@ -10,6 +10,7 @@ import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.cluster.tls.PemFiles;
 import io.supervised.engine.cluster.tls.ServerCertificate;
 import io.supervised.engine.cluster.tls.TestCertificateAuthority;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
@@ -48,7 +49,10 @@ class ProblemListTest {
     back.close();
     await().atMost(SOON).until(() -> a.nodes().size() == 1);
     assertThat(a.problems().all()).isEmpty();
-    assertThat(log.with("SUPV01160")).singleElement().asString().contains("WARN", "'b'");
+    assertThat(log.with("SUPV01160"))
+        .singleElement()
+        .asString()
+        .contains("WARN", "'b'", "[a]. " + EngineLog.LOG.startEndedNode());
   }
 
   @Test

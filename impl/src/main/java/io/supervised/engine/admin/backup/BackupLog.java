@@ -125,7 +125,11 @@ public interface BackupLog extends BasicLogger {
           "The node could not buffer the backup in %s: %s. Check the connection, and that java.io.tmpdir is writable and has room for the file")
   NotExecutedException notSpooled(String directory, String reason);
 
-  @Message(id = 1471, value = "Node '%s' did not answer. Restart or stop it before the restore")
+  @Message(
+      id = 1471,
+      value =
+          "Node '%s' did not answer. Check its connections, and repeat the restore. Before you restart or stop that"
+              + " node, see 'Restart a node safely' in cluster.md")
   NotExecutedException nodeCannotRestore(String node);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -177,7 +181,8 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 1487,
       value =
-          "The cluster has not paused within %s, because the restore still waits for %s. Restart that node")
+          "The cluster has not paused within %s, because the restore still waits for %s. End that work, and repeat"
+              + " the restore. Before you restart that node instead, see 'Restart a node safely' in cluster.md")
   NotExecutedException pauseTimedOut(String limit, String what);
 
   @Message(
@@ -215,13 +220,15 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 7202,
       value =
-          "The store has lost the state of child '%s', so the backup lacks it. Put its row back, or terminate the child")
+          "The store has lost the state of child '%s', so the backup lacks it. Put its row back, or terminate the"
+              + " child to give up its state")
   String stateLost(String child);
 
   @Message(
       id = 7203,
       value =
-          "Child '%s' was not restored, because the backup lacks the state that it had. Restore it from an earlier backup, or let it start empty")
+          "Child '%s' was not restored, because the backup lacks the state that it had. Let it start empty, or"
+              + " restore an earlier backup, which also sets back all other children in it")
   String savedWithoutState(String child);
 
   @Message(
@@ -251,6 +258,7 @@ public interface BackupLog extends BasicLogger {
   @Message(
       id = 7208,
       value =
-          "The number of children that the backup lacks and that remain unchanged is %d, including %s. They may not fit the restored children. Delete them, or restore into an empty store")
+          "The number of children that the backup lacks and that remain unchanged is %d, including %s. They may not"
+              + " fit the restored children. Delete those that you do not need, or restore into another, empty store")
   String newerRemain(long count, List<String> examples);
 }

@@ -156,7 +156,8 @@ public interface AdminLog extends BasicLogger {
   @Message(
       id = 2204,
       value =
-          "Child '%s' was busy for %d s, so nothing was done. Try again, or restart the child if 'explain' shows a stuck call")
+          "Child '%s' was busy for %d s, so nothing was done. Try again. If 'explain' shows a stuck call, a restart"
+              + " of the child ends it, but can lose the changes since its last saved state")
   NotExecutedException busy(String child, long seconds);
 
   @Message(

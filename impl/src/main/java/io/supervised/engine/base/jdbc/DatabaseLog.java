@@ -57,9 +57,10 @@ public interface DatabaseLog extends BasicLogger {
 
   @Message(
       id = 4504,
-      value = "Members use different databases: %s. Acknowledged calls can be lost, and a network"
-          + " partition can run children twice. Stop the node that uses the wrong database, and"
-          + " correct its data source")
+      value =
+          "Members use different databases: %s. Acknowledged calls can be lost, and a network partition can run"
+              + " children twice. Stop the node that uses the wrong database gracefully while the others run, and correct"
+              + " its data source. Keep that database, because it may have the only copy of some children")
   String notShared(String differences);
 
   @Message(
@@ -123,8 +124,9 @@ public interface DatabaseLog extends BasicLogger {
   @Message(
       id = 7111,
       value =
-          "These tables have no primary key: %s. A restore under running nodes causes this. Without the key, rows can be duplicated,"
-              + " an outdated state can be read, and two clusters can form. Stop all nodes, and restore the dump again")
+          "These tables have no primary key: %s. A restore under running nodes causes this. Without the key, rows"
+              + " can be duplicated, an outdated state can be read, and two clusters can form. Stop all nodes, and restore"
+              + " the dump again. That undoes all changes since the dump, so take a backup first if you need them")
   String keysMissing(String tables);
 
   @Message(
@@ -138,7 +140,9 @@ public interface DatabaseLog extends BasicLogger {
       id = 7113,
       value =
           "This node is refused, because its database has the only copy of passivated children, and node '%s' has no"
-              + " supervised.store.data-source and would start them empty. Stop that node, and give it the supervised.store settings of this one")
+              + " supervised.store.data-source and would start them empty. Stop that node, and give it the supervised.store"
+              + " settings of this one. If it has run children, take a backup there first, because the database lacks their"
+              + " changes")
   StartupException tableIgnored(String node);
 
   @Message(
@@ -176,8 +180,9 @@ public interface DatabaseLog extends BasicLogger {
   @Message(
       id = 7119,
       value =
-          "The nodes that may have continued without this node are gone, and it has not yet added their stored changes to the data grid."
-              + " It starts no child, and retries. If this lasts, restart the node. Cause: %s")
+          "The nodes that may have continued without this node are gone, and it has not yet added their stored"
+              + " changes to the data grid. It starts no child, and retries. If this lasts, restart the node once it lists"
+              + " no problem of the store, because a restart can lose changes that are not stored. Cause: %s")
   String reloadIncomplete(String cause);
 
   @LogMessage(level = Logger.Level.INFO)

@@ -262,7 +262,8 @@ public interface CallLog extends BasicLogger {
   @Message(
       id = 2450,
       value =
-          "Node '%s' did not run the call, because all replicas of the child's state are missing. Bring back one of the nodes that the problem list names, or run the command accept-loss")
+          "Node '%s' did not run the call, because all replicas of the child's state are missing. Follow the advice"
+              + " of the problem state-unavailable, and retry")
   StateUnavailableException noReplica(String node);
 
   @LogMessage(level = Logger.Level.WARN)

@@ -144,8 +144,9 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3514,
       value =
-          "The reminders, messages and idempotency keys in the child's state cannot be read (%s). "
-              + "Deploy the release that wrote them, or restore a backup")
+          "The reminders, messages and idempotency keys in the child's state cannot be read (%s). Deploy the release"
+              + " that wrote them. Restore a backup only as a last resort, because it undoes the later changes of all"
+              + " children in it")
   String unreadableLedger(String cause);
 
   @Message(
@@ -168,8 +169,8 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3517,
       value =
-          "Delivery '%s' (%s) of child '%s' is parked after %d attempts. Correct the cause below, "
-              + "then retry or discard it on the child's page")
+          "Delivery '%s' (%s) of child '%s' is parked after %d attempts. Correct the cause below, then retry it on"
+              + " the child's page. Discard it only if it may be lost")
   void parked(
       @FormatWith(Escapes.Name.class) String id,
       String type,
@@ -254,9 +255,10 @@ public interface LedgerLog extends BasicLogger {
 
   @Message(
       id = 4331,
-      value = "The last state of entity '%s' is gone, because a successor replaced it while its"
-          + " undelivered events exceeded the size limit of a state, or on a node of 0.1.0-M6. Handle"
-          + " this exception in the observer, or discard the event")
+      value =
+          "The last state of entity '%s' is gone, because a successor replaced it while its undelivered events"
+              + " exceeded the size limit of a state, or on a node of 0.1.0-M6. Handle this exception in the observer, or"
+              + " discard the event if it may be lost")
   IllegalStateException lastStateReplaced(String child);
 
   @Message(
@@ -318,9 +320,9 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 4309,
       value =
-          "The page with the older reminders and messages of child '%s' is missing, so the child cannot start,"
-              + " and a restore brings back only the recent ones. Use an earlier backup, and check whether the store"
-              + " has lost entries")
+          "The page with the older reminders and messages of child '%s' is missing, so the child cannot start, and a"
+              + " restore brings back only the recent ones. Check whether the store has lost entries. An earlier backup may"
+              + " have the page, but its restore undoes the later changes of all children in it")
   String backlogLost(String child);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -415,8 +417,8 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 7820,
       value =
-          "The @Durable event %s has no observer on this node. Add a method with @Observes @Durable to a bean that is not supervised,"
-              + " or discard the event if it is parked")
+          "The @Durable event %s has no observer on this node. Add a method with @Observes @Durable to a bean that"
+              + " is not supervised, or discard the parked event if it may be lost")
   IllegalStateException noObserver(String type);
 
   @Message(

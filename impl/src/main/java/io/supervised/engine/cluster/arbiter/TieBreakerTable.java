@@ -76,8 +76,8 @@ record TieBreakerTable(String cluster) {
 
   private SQLException incompleteData() {
     return new SQLException("the data in table supervised_tie_breaker for cluster '" + cluster
-        + "' is incomplete. If it was edited manually, stop all nodes of the cluster and"
-        + " delete its rows");
+        + "' is incomplete. If it was edited manually, take a backup unless the cluster has a store, stop all"
+        + " its nodes, and delete its rows in that table");
   }
 
   /** Writes the text unless the row has changed since it was read, and returns whether it was written. */

@@ -108,9 +108,9 @@ public interface ClusterLog extends BasicLogger {
 
   @Message(
       id = 216,
-      value = "Cluster '%s' refused the node: supervised.segments is %d and supervised.registry is"
-          + " %s here, but the cluster has %d and %s. Set the same values on all nodes, then"
-          + " restart this node")
+      value =
+          "Cluster '%s' refused the node: supervised.segments is %d and supervised.registry is %s here, but the"
+              + " cluster has %d and %s. Give this node the cluster's values, and start it again")
   StartupException registrySettingsDiffer(
       String cluster, int segments, String registry, int segmentsThere, String registryThere);
 
@@ -190,16 +190,16 @@ public interface ClusterLog extends BasicLogger {
   @Message(
       id = 7908,
       value =
-          "The nodes at %s were evicted before the members had caught up with them, so no child runs."
-              + " Restore the connection to them, or start them again. Without a database store, a restart can lose the changes that only they have")
-  String dataOnEvictedNodes(List<NodePorts> nodes);
+          "The nodes at %s were evicted before the members had caught up with them, so no child runs. %s")
+  String dataOnEvictedNodes(List<NodePorts> nodes, String advice);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7909,
       value =
-          "This node has not caught up with the other members for %d s, and runs no child until then."
-              + " Unless a large state transfer is in progress, check the connections of the data grid, or restart this node")
+          "This node has not caught up with the other members for %d s, and runs no child until then. Unless a large"
+              + " state transfer is in progress, check the connections of the data grid. This node may have changes that"
+              + " the others lack, so before a restart see 'Restart a node safely' in cluster.md")
   void notCaughtUp(long seconds);
 
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")

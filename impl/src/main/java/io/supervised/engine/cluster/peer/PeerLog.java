@@ -40,8 +40,10 @@ public interface PeerLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 270,
-      value = "The node at %s uses protocol version %d, but this node uses version %d. They cannot"
-          + " form a cluster, and no cluster bootstraps while both are running. Stop one of them")
+      value =
+          "The node at %s uses protocol version %d, but this node uses version %d. They cannot form a cluster,"
+              + " and no cluster bootstraps while both are running. Stop one of them. One that has run children may have"
+              + " the only current data, so stop it only if a store or a backup has that")
   void otherVersion(Address address, int theirs, int ours);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -140,8 +142,9 @@ public interface PeerLog extends BasicLogger {
 
   @Message(
       id = 3103,
-      value = "Two host lists are in force, %s and %s, and children need enough hosts of both."
-          + " Restart the remaining hosts with the new supervised.transport.hosts, one at a time")
+      value =
+          "Two host lists are in force, %s and %s, and children need enough hosts of both. Restart the remaining"
+              + " hosts with the new supervised.transport.hosts, each only while all other hosts are members")
   String listChanging(HostList current, HostList pending);
 
   @LogMessage(level = Logger.Level.INFO)

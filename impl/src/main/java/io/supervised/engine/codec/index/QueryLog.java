@@ -40,7 +40,8 @@ public interface QueryLog extends BasicLogger {
   @Message(
       id = 7753,
       value =
-          "Cannot read the state of '%s' on this node: %s. Complete the deployment of the release, or repair or delete the entity")
+          "Cannot read the state of '%s' on this node: %s. Complete the deployment of the release, or repair the"
+              + " state. Delete the entity only if its state may be lost")
   StateUnavailableException unreadableView(String child, String reason);
 
   @Message(
@@ -98,7 +99,8 @@ public interface QueryLog extends BasicLogger {
   @Message(
       id = 7711,
       value =
-          "Cannot read the indexed fields of '%s': %s. Complete the deployment of the release, or repair or delete the entity")
+          "Cannot read the indexed fields of '%s': %s. Complete the deployment of the release, or repair the state."
+              + " Delete the entity only if its state may be lost")
   StateUnavailableException unreadable(String child, String reason);
 
   @Message(

@@ -41,6 +41,7 @@ public interface UniqueLog extends BasicLogger {
   @Message(
       id = 8275,
       value =
-          "Duplicates of the unique field '%s': %d. For example, '%s' and '%s' have the same value. Change the value of one of them, or delete it")
+          "Duplicates of the unique field '%s': %d. For example, '%s' and '%s' have the same value. Change the value"
+              + " of one of them, or delete one that you do not need")
   String duplicatesExist(String field, long count, String one, String other);
 }

@@ -12,10 +12,12 @@ import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,6 +35,10 @@ public final class MembershipProblems {
   private List<Address> listed;
   private final Supplier<Instant> clock;
   private final Map<Address, MissingNode> vacancies = new LinkedHashMap<>();
+
+  /** The vacancies whose nodes are known to have died. Any other may still run, because a drained node counts as having left when it is evicted. */
+  private final Set<Address> died = new HashSet<>();
+
   private Optional<Problem> noQuorum = Optional.empty();
   private Optional<Problem> listChange = Optional.empty();
   private Optional<Problem> brokenLinks = Optional.empty();
@@ -53,10 +59,15 @@ public final class MembershipProblems {
       vacancies.put(
           member.address(),
           new MissingNode(member.name(), NodePorts.of(member.address()).toString(), clock.get()));
+      died.retainAll(vacancies.keySet());
+      if (departure == DepartureKind.DIED) {
+        died.add(member.address());
+      }
     }
   }
 
   public synchronized void joined(Member member) {
+    died.remove(member.address());
     if (vacancies.remove(member.address()) == null && listed.isEmpty()) {
       vacancies.keySet().stream().findFirst().ifPresent(vacancies::remove);
     }
@@ -125,7 +136,12 @@ public final class MembershipProblems {
     }
   }
 
-  synchronized List<Problem> problems() {
+  /**
+   * Returns the current problems.
+   *
+   * @param awaitsEvicted whether only evicted nodes have the current data
+   */
+  synchronized List<Problem> problems(Member self, boolean awaitsEvicted) {
     forgetOldVacancies();
     List<Problem> problems = new ArrayList<>();
     noQuorum.ifPresent(problems::add);
@@ -137,8 +153,11 @@ public final class MembershipProblems {
               node.name().isEmpty() ? node.address() : "'" + node.name() + "' at " + node.address())
           .collect(Collectors.joining(", "));
       Instant since = vacancies.values().iterator().next().since();
-      problems.add(
-          new Problem(NODE_MISSING, EngineLog.LOG.nodesMissing(nodes), vacancies.size(), since));
+      String advice = awaitsEvicted
+          ? RestartAdvice.forAwaited(self)
+          : RestartAdvice.forAbsent(self, died.containsAll(vacancies.keySet()));
+      problems.add(new Problem(
+          NODE_MISSING, EngineLog.LOG.nodesMissing(nodes, advice), vacancies.size(), since));
     }
     return problems;
   }

@@ -80,7 +80,10 @@ public final class NodeMonitor {
 
     this.problems = new ClusterProblems(survey, lifecycle::problems);
 
-    lifecycle.reports(membership::problems);
+    lifecycle.reports(() -> {
+      State state = loop.state();
+      return membership.problems(state.self(), !state.awaitedGhosts().isEmpty());
+    });
     ClockOffsets clocks = new ClockOffsets();
     lifecycle.reportsOne(clocks::problem);
     lifecycle.everyBlocking(

@@ -20,16 +20,21 @@ public final class StoreKindCheck {
 
   private static final String PREFIX = "supervised.store:";
   private static final String DATABASE = "database";
+  private static final String DIRECTORY = "directory";
 
   private Optional<Problem> problem = Optional.empty();
 
   /** The label by which a member announces its kind of store. */
   public static String label(Optional<Store> store) {
-    return PREFIX + store.map(used -> used.isShared() ? DATABASE : "directory").orElse("none");
+    return PREFIX + store.map(used -> used.isShared() ? DATABASE : DIRECTORY).orElse("none");
   }
 
   public static boolean usesDatabase(Member member) {
     return member.labels().contains(PREFIX + DATABASE);
+  }
+
+  static boolean usesDirectory(Member member) {
+    return member.labels().contains(PREFIX + DIRECTORY);
   }
 
   /** Returns the problem while the kinds differ, and logs it when it begins. */

@@ -125,8 +125,10 @@ public interface EngineLog extends BasicLogger {
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 9,
-      value = "The cluster refused to readmit node '%s': %s. The node runs no children. Correct the"
-          + " setting, then restart the node")
+      value =
+          "The cluster refused to readmit node '%s': %s. The node runs no children. Correct the setting, then"
+              + " restart the node. If the cluster lists state-unavailable, this node may have the only current data: first"
+              + " see 'Restart a node safely' in cluster.md")
   void refusedLater(String node, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -368,16 +370,45 @@ public interface EngineLog extends BasicLogger {
   void marksNotPublished(String node, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 1160,
-      value =
-          "Node '%s' at %s %s. Its children fail over to %s. Check its host, and start it again")
-  void nodeFailed(String node, NodePorts ports, String how, List<ClusterNode> remaining);
+  @Message(id = 1160, value = "Node '%s' at %s %s. Its children fail over to %s. %s")
+  void nodeFailed(
+      String node, NodePorts ports, String how, List<ClusterNode> remaining, String advice);
+
+  @Message(id = 1161, value = "Missing nodes: %s. The cluster tolerates fewer failures. %s")
+  String nodesMissing(String nodes, String advice);
 
   @Message(
-      id = 1161,
-      value = "Missing nodes: %s. The cluster tolerates fewer failures; start or replace them")
-  String nodesMissing(String nodes);
+      id = Message.NONE,
+      value = "If the process of a node has ended, check its host, and start or replace the node")
+  String startEndedNode();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "If the process of a node has ended, check its host, and start it on its own store directory,"
+              + " which may have the only copy of some changes")
+  String startEndedNodeOnItsDirectory();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "A node that does not respond may still run, and have the only copy of some changes. Restore the"
+              + " connection, and it rejoins by itself. Before you restart it, see 'Restart a node safely' in cluster.md. %s")
+  String reconnectSilentNode(String ifEnded);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "Restore the connection to the evicted nodes. Do not restart, stop or replace them: without a database"
+              + " store, that loses the changes that only they have")
+  String keepEvictedNodes();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "Restore the connection to the evicted nodes. Restart them only if they list no problem of the store;"
+              + " the members then read their changes from the database")
+  String restartEvictedNodesIfStored();
 
   @Message(id = 1162, value = "Node '%s' has no quorum and runs no children: %s")
   String noQuorum(String node, String cause);

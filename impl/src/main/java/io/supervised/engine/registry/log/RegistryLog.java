@@ -30,7 +30,9 @@ public interface RegistryLog extends BasicLogger {
   @Message(
       id = 2400,
       value =
-          "%d of %d segments have no current replica, so their children are unavailable. The replicas were on nodes %s. Bring those nodes or the store back, or run the command accept-loss")
+          "%d of %d segments have no current replica, so their children are unavailable. The replicas were on nodes"
+              + " %s. Restore the connection to those nodes or the store, and do not restart one that still runs. Start those"
+              + " that have ended on their own stores. Run the command accept-loss only if the data is gone for good")
   String lost(int lost, int segments, Set<String> nodes);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -54,7 +56,9 @@ public interface RegistryLog extends BasicLogger {
   @Message(
       id = 2404,
       value =
-          "An operator accepted the loss of segments %s. Their children may be missing, or have an empty or older state. Restore a backup if you have one")
+          "An operator accepted the loss of segments %s. Their children may be missing, or have an empty or older"
+              + " state. A backup can bring them back, but its restore also undoes the later changes of all other children"
+              + " in it, so take a new backup first")
   void lossAccepted(Set<Integer> segments);
 
   @Message(

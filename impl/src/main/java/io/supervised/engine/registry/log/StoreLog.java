@@ -50,8 +50,10 @@ public interface StoreLog extends BasicLogger {
   @Message(
       id = 423,
       value =
-          "Journal '%s' is damaged or truncated: %d bytes are unreadable or missing. All intact entries were read; the others are lost"
-              + " unless another node has them. The file is kept with the suffix .damaged. Check the disk, restore a backup if needed, then delete the file")
+          "Journal '%s' is damaged or truncated: %d bytes are unreadable or missing. All intact entries were read;"
+              + " the others are lost unless another node has them. The file is kept with the suffix .damaged. Check the"
+              + " disk, start all other nodes, and check the children before you delete the file. Restore a backup only as"
+              + " a last resort, because it undoes the later changes of all children in it")
   String damaged(Path journal, long bytes);
 
   @Message(
@@ -255,8 +257,10 @@ public interface StoreLog extends BasicLogger {
 
   @Message(
       id = 3301,
-      value = "The spill file in %s cannot be read: %s. The affected children are unavailable,"
-          + " but the store has them. Check the disk, and restart this node")
+      value =
+          "The spill file in %s cannot be read: %s. The affected children are unavailable, but the store has them."
+              + " Check the disk, and restart this node once it lists no problem of the store, because a restart can lose"
+              + " changes that are not stored")
   String notReadable(Path directory, String reason);
 
   @LogMessage(level = Logger.Level.INFO)

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Passivates, activates and expires the children of a segment. Not thread-safe. */
 public record SegmentPassivation(SegmentSupervisor segment) {
   private static final String UNIDENTIFIED =
-      "a passivated child whose bean or state cannot be determined; call it by its bean, or terminate it";
+      "a passivated child whose bean or state cannot be determined; call it by its bean, or terminate it to delete its state";
 
   /**
    * Stops an unused activation, unless the child has been restarted or moved since. Completes when it has stopped.
