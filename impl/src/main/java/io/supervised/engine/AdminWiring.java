@@ -73,7 +73,7 @@ final class AdminWiring {
         parts.directory,
         parts.specifications.codec(),
         parts.calls.router());
-    JobRoutes jobs = new JobRoutes(operator);
+    JobRoutes jobs = new JobRoutes(operator, parts.formats);
     EntityRoutes entities = new EntityRoutes(
         parts.directory, supervisor, plan.beans(), configuration.supervisors().keySet());
     OperableRoutes operables = new OperableRoutes(supervisor, plan.beans());

@@ -5,8 +5,11 @@ import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.operator.ClusterOperator;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.bean.JobPause;
+import io.supervised.engine.child.log.JobLog;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -14,13 +17,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The routes that list {@code @Every} and {@code @Cron} methods, and run one immediately. */
-public record JobRoutes(ClusterOperator cluster) {
+/** The routes that list {@code @Every} and {@code @Cron} methods, run one immediately, and pause or resume one. */
+public record JobRoutes(ClusterOperator cluster, FormatGate formats) {
 
   public void addTo(AdminRouteTable routes) {
     routes.report("/api/jobs", this::list);
-    AdminRoutes.CHILD_PATHS.forEach(
-        child -> routes.post(child + "/run", this::run, "name", "method"));
+    for (String child : AdminRoutes.CHILD_PATHS) {
+      routes.post(child + "/run", this::run, "name", "method");
+      routes.post(child + "/pause-job", request -> setPaused(request, true), "name", "method");
+      routes.post(child + "/resume-job", request -> setPaused(request, false), "name", "method");
+    }
   }
 
   /** The jobs of one child, for its explanation. */
@@ -42,6 +48,7 @@ public record JobRoutes(ClusterOperator cluster) {
     return answers.values().stream()
         .flatMap(List::stream)
         .sorted(Comparator.comparing((JobStatus job) -> !job.hasFailed())
+            .thenComparing(job -> !job.isPaused())
             .thenComparing(JobStatus::child)
             .thenComparing(JobStatus::method))
         .map(JobRoutes::row)
@@ -54,13 +61,32 @@ public record JobRoutes(ClusterOperator cluster) {
       String schedule,
       boolean running,
       String nextRun,
+      @Nullable Instant pausedSince,
       @Inline Object last) {}
 
   private static Job row(JobStatus job) {
     Instant next = job.next();
     String nextRun = next == null ? "" : next.truncatedTo(ChronoUnit.SECONDS).toString();
     Object last = result(job.last(), "none");
-    return new Job(job.child(), job.method(), job.schedule(), job.running(), nextRun, last);
+    return new Job(
+        job.child(), job.method(), job.schedule(), job.running(), nextRun, pausedSince(job), last);
+  }
+
+  private static @Nullable Instant pausedSince(JobStatus job) {
+    Instant since = job.pausedSince();
+    return since == null ? null : since.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private Response setPaused(Request request, boolean paused) {
+    String child = request.required("name");
+    String method = request.required("method");
+    if (!formats.allows(JobPause.LEVEL)) {
+      throw JobLog.LOG.levelTooLow(JobPause.LEVEL, formats.level());
+    }
+    JobStatus job = cluster.askHolder(
+        child, (node, segment) -> node.setJobPaused(segment, child, method, paused));
+    record Result(boolean done, @Nullable Instant pausedSince, boolean running) {}
+    return Response.of(new Result(true, pausedSince(job), job.running()));
   }
 
   private Response run(Request request) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param last null if no run is known
  * @param next null if no run is scheduled
+ * @param pausedSince null unless it is paused
  */
 public record JobStatus(
     String child,
@@ -15,7 +16,12 @@ public record JobStatus(
     String schedule,
     boolean running,
     @Nullable JobRun last,
-    @Nullable Instant next) {
+    @Nullable Instant next,
+    @Nullable Instant pausedSince) {
+
+  public boolean isPaused() {
+    return pausedSince != null;
+  }
 
   public boolean hasFailed() {
     return last != null && !last.failure().isEmpty();

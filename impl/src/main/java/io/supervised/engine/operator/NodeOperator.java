@@ -66,7 +66,7 @@ public interface NodeOperator {
 
   Optional<List<CallSample>> history();
 
-  /** The scheduled jobs of up to {@code limit} children of this node, those with a failure first. */
+  /** The scheduled jobs of up to {@code limit} children of this node, first those with a failure, then those with a pause. */
   List<JobStatus> jobs(String namePart, int limit);
 
   /** The scheduled jobs of one child; none unless this node holds it. */
@@ -74,6 +74,9 @@ public interface NodeOperator {
 
   /** Runs a job, and returns when it has ended or has run for some seconds. */
   Optional<JobProgress> runJob(int segment, String child, String method);
+
+  /** Pauses or resumes a job, and returns once all members know. Needs format level 8. */
+  Optional<JobStatus> setJobPaused(int segment, String child, String method, boolean paused);
 
   Optional<JsonState> readState(int segment, String child);
 

@@ -15,6 +15,7 @@ import io.supervised.engine.registry.history.KnownMembers;
 import io.supervised.engine.registry.history.MoveHistory;
 import io.supervised.engine.registry.history.OperationIds;
 import io.supervised.engine.segment.Registrar.Reply;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -372,6 +373,20 @@ public final class ChildController {
           decision.desired(), record.report(ChildState.RESTARTING, activation.lastToken()));
     }
     return was;
+  }
+
+  /** Pauses a scheduled method for a user; replies once all members know. */
+  public CompletionStage<Reply> pauseJob(String method, Instant now) {
+    record.pause(method, now);
+    decision.updateTicks();
+    return replyWhenReplicated(Reply.DONE);
+  }
+
+  /** Resumes a scheduled method for a user; replies once all members know. */
+  public CompletionStage<Reply> resumeJob(String method, Instant now) {
+    record.resume(method, now);
+    decision.updateTicks();
+    return replyWhenReplicated(Reply.DONE);
   }
 
   /** Records a decision about a name that does not run; replies once all members know. */

@@ -5,6 +5,7 @@ import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.StoredSpec;
@@ -138,6 +139,24 @@ final class ChildRecord {
     next.put(key, time);
     ticks = Map.copyOf(next);
     return true;
+  }
+
+  void pause(String method, Instant now) {
+    Map<String, Instant> next = new HashMap<>(ticks);
+    next.put(JobPause.tickKey(method), now);
+    ticks = Map.copyOf(next);
+  }
+
+  /** Ends a pause. The ticks of a cron method count as run up to now, so that none of them is caught up. */
+  void resume(String method, Instant now) {
+    // The tick comes first, because the timer reads both without a lock.
+    context.node().bean(spec).stream()
+        .flatMap(bean -> bean.crons().stream())
+        .filter(cron -> cron.name().equals(method))
+        .forEach(cron -> addTick(cron.tickKey(), now));
+    Map<String, Instant> next = new HashMap<>(ticks);
+    next.remove(JobPause.tickKey(method));
+    ticks = Map.copyOf(next);
   }
 
   /** Whether a strict store has acknowledged a state, so that a missing row is a loss. */

@@ -141,6 +141,12 @@ final class ReplicatedDecision {
         record.history().passivated());
   }
 
+  /** Makes the current decision again with the ticks of the record, whether the child runs or is passivated. */
+  void updateTicks() {
+    SupervisionHistory history = record.history();
+    make(desired(), entry.report(), entry.isPassivated() ? history.passivated() : history);
+  }
+
   /**
    * Deletes the state of a terminated child once all members have its tombstone. Until then, the next holder may still run the child. If this holder
    * fails first, the state is purged with the tombstone.

@@ -31,9 +31,25 @@ export const JOB_COLUMNS = [
   ['Schedule', row => row.schedule],
   ['Last run (UTC)', row => time(row.lastRun)],
   ['Result', row => [badge(row.result, RESULT_TONES[row.result]), ' ', row.failure || (row.lastRun ? duration(row.millis) : '')], 'long'],
-  ['Next run (UTC)', row => row.running ? badge('running', 'accent') : time(row.nextRun)],
-  ['', runButton, 'number'],
+  ['Next run (UTC)', nextRun],
+  ['', row => [runButton(row), ' ', pauseButton(row)], 'number'],
 ];
+
+/** A job can be both paused and running, because a pause interrupts no run. */
+function nextRun({running, nextRun, pausedSince}) {
+  const run = running ? badge('running', 'accent') : time(nextRun);
+  return pausedSince ? [run, ' ', badge('paused', 'warn'), ' since ' + time(pausedSince)] : run;
+}
+
+function pauseButton({child, method, pausedSince}) {
+  const job = method + ' of ' + child;
+  const [label, route, outcome] = pausedSince ? ['Resume', 'resume-job', 'is resumed'] : ['Pause', 'pause-job', 'is paused'];
+  const onclick = ({target}) => confirm(`${label} ${job}?`) && act(target, async () => {
+    const {running} = await post('child/' + route, {name: child, method});
+    return `${job} ${outcome}.` + (running ? ' A run is still in progress.' : '');
+  });
+  return make('button', {type: 'button', ariaLabel: label + ': ' + job, onclick}, label);
+}
 
 function runButton({child, method, running}) {
   const job = method + ' of ' + child;

@@ -78,6 +78,7 @@ class AdminPageTest {
     replaceState(order);
     page.click("#child form button");
     runFailingJob();
+    pauseAndResumeJob();
     Parcel parcel = ShopCluster.parcel(other, "parcel-1").proxy();
     resolveParkedReminders(parcel);
     resolveInBulk(parcel);
@@ -301,10 +302,23 @@ class AdminPageTest {
   }
 
   private void runFailingJob() {
-    page.click("#jobs [aria-label$='settle of billing']");
+    page.click("#jobs [aria-label='Run now: settle of billing']");
     page.awaitText("#notice.bad", MARKUP);
     page.awaitText("#jobs", "IllegalStateException: " + MARKUP);
     page.awaitText("#problems", "scheduled-run-failed", MARKUP);
+  }
+
+  private void pauseAndResumeJob() throws IOException {
+    page.click("#jobs [aria-label='Pause: refreshRates of billing']");
+    page.awaitText("#notice.good", "refreshRates of billing is paused");
+    page.click("#jobs [aria-label='Pause: settle of billing']");
+    page.awaitText("#notice.good", "settle of billing is paused");
+    page.awaitText("#jobs [aria-label='Resume: settle of billing']", "Resume");
+    page.awaitText("#jobs", "paused since 2");
+    page.evaluate("document.getElementById('jobs').scrollIntoView({block: 'center'})");
+    check("paused");
+    page.click("#jobs [aria-label='Resume: settle of billing']");
+    page.awaitText("#jobs [aria-label='Pause: settle of billing']", "Pause");
   }
 
   private void check(String screenshot) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.GroupStatus;
@@ -134,6 +135,18 @@ class EntryGoldenTest {
 
   private static String key(String label, String key) {
     return GoldenFile.line(label, key.getBytes(UTF_8));
+  }
+
+  @Test
+  void a_pause_is_a_tick_under_the_name_of_its_method() {
+    HexFormat hex = HexFormat.of();
+    String tick = "0004" + "7469636b";
+    String pause = "000b" + "7469636b" + "23706175736564";
+    byte[] stored = hex.parseHex(hex.formatHex(ENTRIES.bytes("declared")).replace(tick, pause));
+
+    ChildEntry read = EntryCodec.read("cart", stored).orElseThrow();
+    assertThat(JobPause.since(read.history().ticks(), "tick")).contains(Instant.ofEpochMilli(9));
+    assertThat(EntryCodec.of(read)).isEqualTo(stored);
   }
 
   @Test

@@ -74,17 +74,40 @@ final class ChildCommands {
     }
   }
 
-  @Command(name = "run", description = "Run a scheduled job now; exit with 1 if it fails.")
-  static final class Run extends ChildCommand {
+  /** The base of the commands that send one request about a scheduled method. */
+  abstract static class JobCommand extends ChildCommand {
 
     @Parameters(index = "1", description = "The name of an @Every or @Cron method.")
     String method = "";
 
-    @Override
-    public Integer call() {
-      String answer = client()
+    final String post() {
+      return client()
           .withExtraTimeout(AdminClient.CHILD_TIMEOUT)
           .post(target().with("method", method));
+    }
+
+    @Override
+    public Integer call() {
+      return print(post());
+    }
+  }
+
+  @Command(
+      name = "pause-job",
+      description = "Pause a scheduled job until 'resume-job', on whichever node its child runs.")
+  static final class PauseJob extends JobCommand {}
+
+  @Command(
+      name = "resume-job",
+      description = "Resume a paused job, without the runs that it has missed.")
+  static final class ResumeJob extends JobCommand {}
+
+  @Command(name = "run", description = "Run a scheduled job now; exit with 1 if it fails.")
+  static final class Run extends JobCommand {
+
+    @Override
+    public Integer call() {
+      String answer = post();
       print(answer);
       return hasField(answer, "result", root().json ? "\"failed\"" : "failed")
           ? ExitCodes.FAILED

@@ -78,7 +78,9 @@ final class ClusterReports {
     String bean;
   }
 
-  @Command(name = "jobs", description = "List scheduled jobs with their last result and next run.")
+  @Command(
+      name = "jobs",
+      description = "List scheduled jobs with their last result, and their next run or pause.")
   static final class Jobs extends RouteReport.Rows {
 
     @Option(names = "--name", description = "Only children whose name contains this text.")

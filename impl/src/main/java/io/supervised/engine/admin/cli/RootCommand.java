@@ -35,6 +35,8 @@ import picocli.CommandLine.ScopeType;
       TerminateEntitiesCommand.class,
       ChildCommands.Move.class,
       ChildCommands.Run.class,
+      ChildCommands.PauseJob.class,
+      ChildCommands.ResumeJob.class,
       ChildCommands.Inspect.class,
       ChildCommands.Act.class,
       ChildCommands.State.class,

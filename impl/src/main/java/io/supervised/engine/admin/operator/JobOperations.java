@@ -8,12 +8,17 @@ import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.log.JobLog;
+import io.supervised.engine.child.timer.ScheduledJobs;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.segment.registrar.JobPauseChange;
 import io.supervised.engine.segment.registrar.StateReplacement;
 import java.lang.reflect.Method;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Lists and runs the scheduled jobs of the children in this node's segments. Methods block. */
+/** Lists, runs and pauses the scheduled jobs of the children in this node's segments. Methods block. */
 record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost segments) {
 
   private record Owner(
@@ -29,17 +34,19 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
       SupervisedBean bean,
       Map<String, Instant> ticks,
       boolean passivated,
-      boolean failed) {}
+      boolean failed,
+      boolean paused) {}
 
   List<JobStatus> list(String namePart, int limit) {
     List<SupervisedBean> scheduled =
-        beans.stream().filter(bean -> !host.jobs().methods(bean).isEmpty()).toList();
+        beans.stream().filter(bean -> !ScheduledJobs.methods(bean).isEmpty()).toList();
     if (scheduled.isEmpty()) {
       return List.of();
     }
     String part = namePart.toLowerCase(Locale.ROOT);
-    TreeSet<Owner> first = new TreeSet<>(
-        Comparator.comparing((Owner owner) -> !owner.failed()).thenComparing(Owner::name));
+    TreeSet<Owner> first = new TreeSet<>(Comparator.comparing((Owner owner) -> !owner.failed())
+        .thenComparing(owner -> !owner.paused())
+        .thenComparing(Owner::name));
     segments.inventory().forEachOf(scheduled, (child, entry) -> {
       if (child.toLowerCase(Locale.ROOT).contains(part)) {
         owner(child, entry).ifPresent(first::add);
@@ -64,7 +71,12 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     return segments
         .recordedBean(child, entry)
         .map(bean -> new Owner(
-            child, bean, ticks, entry.isPassivated(), host.jobs().hasFailure(child, bean, ticks)));
+            child,
+            bean,
+            ticks,
+            entry.isPassivated(),
+            host.jobs().hasFailure(child, bean, ticks),
+            host.jobs().hasPause(bean, ticks)));
   }
 
   private List<JobStatus> jobs(Owner owner) {
@@ -72,15 +84,8 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
   }
 
   Optional<JobProgress> run(TargetChild child, String name) {
-    List<Method> methods = host.jobs().methods(child.bean());
-    Method method = methods.stream()
-        .filter(each -> each.getName().equals(name))
-        .findFirst()
-        .orElseThrow(() -> AdminLog.LOG.noJob(
-            child.name(), name, methods.stream().map(Method::getName).toList()));
-    if (host.isStoreRefusing()) {
-      throw AdminLog.LOG.storeFailing(child.name());
-    }
+    Method method = requireJob(child, name);
+    requireStore(child);
     Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {
       var unused = child.held().ask(StateReplacement::wake);
@@ -90,5 +95,40 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     return child.awaitEnd(task)
         ? Waits.join(task.result()).map(JobProgress::new)
         : Optional.of(new JobProgress(null));
+  }
+
+  Optional<JobStatus> setPaused(TargetChild child, String name, boolean paused) {
+    requireJob(child, name);
+    requireStore(child);
+    Instant now = host.timerClock().instant().truncatedTo(ChronoUnit.MILLIS);
+    JobPauseChange change = new JobPauseChange(name, paused, now);
+    return child
+        .held()
+        .ask(change::applyTo)
+        .flatMap(begun -> begun)
+        .map(reply -> TargetChild.await(reply)
+            .filter(Reply::isDone)
+            .flatMap(done -> status(child, name))
+            .orElseThrow(() -> JobLog.LOG.unconfirmed(name, child.name())));
+  }
+
+  /** Empty if the child has left this node. */
+  private Optional<JobStatus> status(TargetChild child, String name) {
+    return of(child.name()).stream().filter(job -> job.method().equals(name)).findFirst();
+  }
+
+  private static Method requireJob(TargetChild child, String name) {
+    List<Method> methods = ScheduledJobs.methods(child.bean());
+    return methods.stream()
+        .filter(each -> each.getName().equals(name))
+        .findFirst()
+        .orElseThrow(() -> AdminLog.LOG.noJob(
+            child.name(), name, methods.stream().map(Method::getName).toList()));
+  }
+
+  private void requireStore(TargetChild child) {
+    if (host.isStoreRefusing()) {
+      throw AdminLog.LOG.storeFailing(child.name());
+    }
   }
 }

@@ -191,6 +191,14 @@ public final class LocalOperator implements NodeOperator {
   }
 
   @Override
+  public Optional<JobStatus> setJobPaused(
+      int segment, String child, String method, boolean paused) {
+    return find(segment, child)
+        .flatMap(
+            target -> new JobOperations(beans, host, segments).setPaused(target, method, paused));
+  }
+
+  @Override
   public Optional<JsonState> readState(int segment, String child) {
     return find(segment, child)
         .flatMap(target -> new StateEditor(target, host, store, stateCodec).read());

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Cron;
 import io.supervised.engine.base.limit.BoundedMap;
+import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.ChildProblems;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.JobRun;
@@ -11,9 +12,11 @@ import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.log.JobLog;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.timer.ScheduledWorkRunner.Work;
 import java.lang.reflect.Method;
@@ -73,8 +76,19 @@ public final class ScheduledJobs {
     this.timersOf = timersOf;
   }
 
+  /** Names the paused methods of a child that has started, because a pause outlasts the log in which it began. */
+  public static void logPauses(ChildPlan child) {
+    Map<String, Instant> ticks = child.ticks().get();
+    if (!ticks.isEmpty()) {
+      for (Method method : methods(child.bean())) {
+        JobPause.since(ticks, method.getName())
+            .ifPresent(since -> JobLog.LOG.paused(method.getName(), child.name(), since));
+      }
+    }
+  }
+
   /** The scheduled methods of a bean. */
-  public List<Method> methods(SupervisedBean bean) {
+  public static List<Method> methods(SupervisedBean bean) {
     return Stream.concat(
             bean.crons().stream().map(CronMethod::method),
             bean.timers().stream().map(TimedMethod::method))
@@ -142,6 +156,12 @@ public final class ScheduledJobs {
         .anyMatch(run -> !run.failure().isEmpty());
   }
 
+  /** Whether any of the bean's methods is paused. */
+  public boolean hasPause(SupervisedBean bean, Map<String, Instant> ticks) {
+    return methods(bean).stream()
+        .anyMatch(method -> JobPause.since(ticks, method.getName()).isPresent());
+  }
+
   /** The jobs of a child of this node's segments, whether or not it is active. */
   public List<JobStatus> of(
       String child, SupervisedBean bean, Map<String, Instant> ticks, boolean passivated) {
@@ -165,6 +185,8 @@ public final class ScheduledJobs {
       Job job, String schedule, Map<String, Instant> ticks, Optional<Instant> next) {
     boolean isRunning = running.contains(job);
     JobRun last = lastRun(job, ticks).orElse(null);
-    return new JobStatus(job.child(), job.method(), schedule, isRunning, last, next.orElse(null));
+    Instant pausedSince = JobPause.since(ticks, job.method()).orElse(null);
+    Instant due = pausedSince == null ? next.orElse(null) : null;
+    return new JobStatus(job.child(), job.method(), schedule, isRunning, last, due, pausedSince);
   }
 }

@@ -3,6 +3,7 @@ package io.supervised.engine.segment.passivation;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.child.activation.ChildHost;
+import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentSupervisor;
@@ -224,6 +225,7 @@ public final class DueWakeup {
 
   private Stream<Instant> nextTicks(SupervisedBean bean, ChildEntry entry) {
     return bean.crons().stream()
+        .filter(cron -> JobPause.since(entry.history().ticks(), cron.name()).isEmpty())
         .flatMap(cron -> cron.dueTime(entry.history().ticks(), host.startedAt()).stream());
   }
 
