@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *   <dd>{@link #whereIs}, {@link #nodeFor}, {@link #responsibleFor}, {@link #isMine},
  *       {@link #explain}
  *   <dt>Query the membership
- *   <dd>{@link #nodes}, {@link #localNode}, {@link #hasQuorum}
+ *   <dd>{@link #nodes}, {@link #localNode}, {@link #hasQuorum}, {@link #departureOf}
  *   <dt>Drain and rebalance nodes
  *   <dd>{@link #drain}, {@link #resume}, {@link #planRebalance}, {@link #rebalance}
  *   <dt>Support libraries
@@ -377,6 +377,25 @@ public interface Supervisor {
    * @throws IllegalStateException if the node has not joined yet
    */
   ClusterNode localNode();
+
+  /**
+   * Tells whether a former member has left or failed. It is meant for observers of {@link io.supervised.event.NodeDown}, reads local memory,
+   * and covers the last 1,000 departures since this node joined.
+   *
+   * <pre>{@code
+   * void down(@Observes @NodeDown ClusterNode node) {
+   *   if (supervisor.departureOf(node) == Departure.FAILED) {
+   *     alarms.raise(node.name() + " has failed");
+   *   }
+   * }
+   * }</pre>
+   *
+   * @param node an incarnation of a node, as in the event
+   * @return {@link Departure#UNKNOWN} unless this node is running and has learned how that one departed
+   */
+  default Departure departureOf(ClusterNode node) {
+    return Departure.UNKNOWN;
+  }
 
   /**
    * Checks whether this node holds a lease from a quorum of the cluster. Only then may it run

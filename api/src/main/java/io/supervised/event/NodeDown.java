@@ -16,10 +16,11 @@ import java.lang.annotation.Target;
  * Qualifies the {@link io.supervised.ClusterNode} event that is fired when a member leaves, fails
  * or is evicted as unreachable. Every remaining node fires it once per incarnation, after
  * the corresponding {@link NodeUp}. A child that fails over also receives it for its former node.
+ * {@link io.supervised.Supervisor#departureOf} tells whether the node has left or failed.
  *
  * <pre>{@code
- * void left(@Observes @NodeDown ClusterNode node) {
- *   log.warning(node.name() + " has left");
+ * void down(@Observes @NodeDown ClusterNode node) {
+ *   log.warning(node.name() + " is no longer a member");
  * }
  * }</pre>
  */

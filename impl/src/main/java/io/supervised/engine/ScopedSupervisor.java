@@ -7,6 +7,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildPage;
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
+import io.supervised.Departure;
 import io.supervised.Entities;
 import io.supervised.Explanation;
 import io.supervised.OutcomeUnknownException;
@@ -275,6 +276,11 @@ public class ScopedSupervisor implements Supervisor {
   @Override
   public ClusterNode localNode() {
     return directory().map(Directory::localNode).orElseThrow(EngineLog.LOG::notRunning);
+  }
+
+  @Override
+  public Departure departureOf(ClusterNode node) {
+    return directory().map(known -> known.departureOf(node)).orElse(Departure.UNKNOWN);
   }
 
   @Override

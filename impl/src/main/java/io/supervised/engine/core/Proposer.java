@@ -2,8 +2,10 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
+import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
+import io.supervised.engine.core.message.Effect;
 import io.supervised.engine.core.message.Message;
 import io.supervised.engine.core.message.Message.Accept;
 import io.supervised.engine.core.message.Message.Accepted;
@@ -192,7 +194,28 @@ final class Proposer {
       recipients.addAll(base.ids());
     }
     recipients.remove(state.id());
-    return Step.sending(state, recipients, new Commit(decided))
+    return announceRemoval(state, decided)
+        .then(now -> Step.sending(now, recipients, new Commit(decided)))
         .then(now -> EpochInstaller.onDecided(now, decided));
+  }
+
+  /** Precedes the commit, so that the members know the reason when they report a departure. Only the author of a record knows it. */
+  private static Step announceRemoval(State state, EpochRecord decided) {
+    EpochRecord base = state.epoch();
+    if (base == null
+        || !decided.epoch().leader().equals(state.id())
+        || decided.ids().containsAll(base.ids())) {
+      return Step.of(state);
+    }
+    Set<NodeId> left = new TreeSet<>();
+    Set<NodeId> failed = new TreeSet<>();
+    base.ids().stream()
+        .filter(id -> !decided.has(id))
+        .forEach(id -> (state.peers().hasDeparted(id) ? left : failed).add(id));
+    List<NodeId> recipients = FormatLevels.of(base) >= Message.Removed.LEVEL
+        ? decided.ids().stream().filter(id -> !id.equals(state.id())).toList()
+        : List.of();
+    return Step.of(
+        state, new Effect.AnnounceRemoval(new Message.Removed(left, failed), recipients));
   }
 }

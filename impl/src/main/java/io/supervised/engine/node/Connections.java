@@ -193,7 +193,10 @@ record Connections(
 
     @Override
     public void received(NodeId from, Message message) {
-      loop.post(new Received(from, message));
+      departures.known().heard(from, message);
+      if (!(message instanceof Message.Removed)) {
+        loop.post(new Received(from, message));
+      }
     }
   }
 }

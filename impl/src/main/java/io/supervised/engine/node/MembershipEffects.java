@@ -17,6 +17,7 @@ import io.supervised.engine.core.message.Effect.Refused;
 import io.supervised.engine.core.message.Input;
 import io.supervised.engine.node.event.DepartureKind;
 import io.supervised.engine.node.event.EventDispatcher;
+import io.supervised.engine.node.event.KnownDepartures;
 import io.supervised.engine.node.event.SupervisorEvent.BecameLeader;
 import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
 import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
@@ -84,6 +85,9 @@ final class MembershipEffects {
   void perform(Effect effect) {
     if (effect instanceof MembersChanged change) {
       report(change);
+    } else if (effect instanceof Effect.AnnounceRemoval removal) {
+      connections.departures().known().heard(loop.state().id(), removal.removed());
+      removal.recipients().forEach(to -> connections.network().send(to, removal.removed()));
     } else if (effect instanceof QuorumChanged change) {
       report(change.present());
     } else if (effect instanceof NewIncarnation incarnation) {
@@ -122,9 +126,14 @@ final class MembershipEffects {
   private void report(MembersChanged change) {
     connections.cluster().rejoin(change.members());
     components.accept(change);
+    EpochRecord epoch = loop.state().epoch();
+    KnownDepartures known = connections.departures().known();
+    change.added().forEach(member -> known.returned(member.id()));
+    if (epoch != null) {
+      known.failed(epoch.ghosts().keySet());
+    }
     for (Member member : change.removed()) {
       DepartureKind departure = connections.departures().classify(member);
-      EpochRecord epoch = loop.state().epoch();
       // The grid's own detection misses a death if another process takes the ports at once.
       if (epoch != null && epoch.hasEvicted(member, departure == DepartureKind.LEFT)) {
         connections.cluster().evict(member);

@@ -284,8 +284,15 @@ public final class NodeWiring {
         new SegmentThreads(prefix, threads.internalCallbacks(), threads.callbacks(), timer),
         placed,
         this::submitCommand));
-    this.directory =
-        new Directory(loop::state, names, segmentCount, host, registry, specifications, groups);
+    this.directory = new Directory(
+        loop::state,
+        names,
+        segmentCount,
+        host,
+        registry,
+        specifications,
+        groups,
+        connections.departures().known()::of);
     KnownNodes knownNodes = new KnownNodes();
     this.membership = new NodeNameValidator(loop::state, names, knownNodes);
     registerSegments();

@@ -90,7 +90,8 @@ public final class MessageCodec {
       kind(23, Message.Neighbours.class, ADDRESS.list()),
       kind(24, Message.RenewedWithClaim.class, record(Message.Renewed.class, EPOCH, LONG)),
       kind(25, Message.Links.class, EPOCH, NODES, NODES),
-      kind(26, Message.Exclude.class, EPOCH, NODE, MEMBER.list()));
+      kind(26, Message.Exclude.class, EPOCH, NODE, MEMBER.list()),
+      kind(27, Message.Removed.class, NODES, NODES));
 
   private record Kind<M extends Message>(int number, Class<M> type, WireCodec<M> fields) {
 

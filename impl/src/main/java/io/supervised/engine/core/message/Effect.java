@@ -38,6 +38,9 @@ public sealed interface Effect {
   record MembersChanged(long round, List<Member> members, List<Member> removed, List<Member> added)
       implements Effect {}
 
+  /** An epoch that this node has proposed removes members: record why, and tell the recipients. */
+  record AnnounceRemoval(Message.Removed removed, List<NodeId> recipients) implements Effect {}
+
   /** This member has lost or regained quorum. */
   record QuorumChanged(boolean present) implements Effect {}
 

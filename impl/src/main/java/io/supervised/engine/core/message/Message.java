@@ -175,4 +175,17 @@ public sealed interface Message {
 
   /** The sender has stopped, and will not run, grant or answer anything again. */
   record Farewell() implements Message {}
+
+  /**
+   * Why the sender has proposed the epoch that it commits next without these members. It serves the application, and the protocol never
+   * receives it.
+   *
+   * @param left those that had announced the release of their last segment
+   * @param failed the others
+   */
+  record Removed(Set<NodeId> left, Set<NodeId> failed) implements Message {
+
+    /** The format level from which it is sent. */
+    public static final int LEVEL = 8;
+  }
 }

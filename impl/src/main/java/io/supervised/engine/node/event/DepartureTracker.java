@@ -1,5 +1,6 @@
 package io.supervised.engine.node.event;
 
+import io.supervised.Departure;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.Member;
@@ -15,6 +16,12 @@ public final class DepartureTracker {
   private final Map<Address, NodeId> met = new ConcurrentHashMap<>();
   private final Set<Address> refusing = ConcurrentHashMap.newKeySet();
   private final Set<NodeId> leaving = ConcurrentHashMap.newKeySet();
+  private final KnownDepartures known = new KnownDepartures();
+
+  /** The departures that need no inference. */
+  public KnownDepartures known() {
+    return known;
+  }
 
   public void met(Address address, NodeId node) {
     met.put(address, node);
@@ -33,9 +40,11 @@ public final class DepartureTracker {
         .toList();
   }
 
-  /** Classifies the departure of a node that has ceased to be a member. */
+  /** Classifies the departure of a node that has ceased to be a member, by what this node has observed unless it is {@link #known}. */
   public DepartureKind classify(Member gone) {
-    if (leaving.remove(gone.id())) {
+    boolean wasLeaving = leaving.remove(gone.id());
+    Departure departure = known.of(gone.id());
+    if (departure == Departure.LEFT || (departure == Departure.UNKNOWN && wasLeaving)) {
       return DepartureKind.LEFT;
     }
     NodeId current = met.get(gone.address());

@@ -6,12 +6,14 @@ import io.supervised.ChildSpec;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Constraint.NearTo;
+import io.supervised.Departure;
 import io.supervised.Responsibility;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
+import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +51,8 @@ public record Directory(
     ChildHost host,
     ChildRegistry registry,
     ChildSpecConverter specifications,
-    ChildGroups groups) {
+    ChildGroups groups,
+    Function<NodeId, Departure> departures) {
 
   public List<ClusterNode> nodes() {
     return state.get().members().stream().map(Member::asNode).toList();
@@ -56,6 +60,12 @@ public record Directory(
 
   public ClusterNode localNode() {
     return state.get().self().asNode();
+  }
+
+  /** As {@link io.supervised.Supervisor#departureOf}. */
+  public Departure departureOf(ClusterNode node) {
+    NodeId id = new NodeId(node.incarnation());
+    return state.get().member(id).isPresent() ? Departure.UNKNOWN : departures.apply(id);
   }
 
   public Optional<ClusterNode> nodeFor(String name) {

@@ -112,6 +112,7 @@ class MessageCodecTest {
         new Rebalance(),
         new Message.Links(EPOCH, Set.of(NODE), Set.of(new NodeId(new UUID(5, 6)))),
         new Message.Exclude(EPOCH, NODE, List.of(MEMBER)),
+        new Message.Removed(Set.of(NODE), Set.of(new NodeId(new UUID(5, 6)))),
         new Farewell());
   }
 
@@ -153,7 +154,7 @@ class MessageCodecTest {
 
   @Test
   void a_kind_from_a_newer_version_is_ignored_without_an_error() throws IOException {
-    byte[] frame = MessageCodec.encode(new Message.Exclude(EPOCH, NODE, List.of()));
+    byte[] frame = MessageCodec.encode(new Message.Removed(Set.of(), Set.of()));
     frame[1]++;
     assertThat(MessageCodec.decode(frame)).isEmpty();
   }
