@@ -12,6 +12,7 @@ import io.supervised.Cron;
 import io.supervised.Durability;
 import io.supervised.Every;
 import io.supervised.Keep;
+import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
@@ -25,6 +26,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
@@ -36,6 +38,7 @@ import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -258,6 +261,31 @@ class JobPauseTest {
     assertThat(count("report/paused send")).isZero();
     passDays(node, 1);
     assertThat(count("report/paused send")).isOne();
+  }
+
+  @Test
+  void a_child_that_only_the_database_has_is_paused_and_keeps_its_state() throws SQLException {
+    try (TestDatabase database = new TestDatabase();
+        ShopCluster shop = new ShopCluster("job-pause-archive-test")) {
+      ClusterSupervisor first = shop.start("north", database.source(), Duration.ofSeconds(3));
+      ShopCluster.passivatedCart(first, "cart-1", 7);
+      ArchiveProbe.archiveAll(List.of(first));
+
+      assertThat(command(first, "pause-job", "cart-1", "remind")).contains("pausedSince");
+      assertThat(first.isPassivated("cart-1")).isTrue();
+      ArchiveProbe.archiveAll(List.of(first));
+      first.close();
+
+      ClusterSupervisor second = shop.start("north", database.source(), Duration.ofSeconds(3));
+      await()
+          .atMost(SOON)
+          .until(() -> command(second, "jobs", "--name=cart").contains("pausedSince"));
+      assertThat(command(second, "resume-job", "cart-1", "remind")).contains("\"done\":true");
+      assertThat(second.child(ShopCluster.Cart.class, "cart-1").proxy().pay(0)).isEqualTo(7);
+      assertThat(command(second, "explain", "cart-1"))
+          .contains("remind")
+          .doesNotContain("pausedSince");
+    }
   }
 
   @Test
