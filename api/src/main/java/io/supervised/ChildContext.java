@@ -75,6 +75,32 @@ public interface ChildContext {
   boolean isActive();
 
   /**
+   * Returns why this instance stops. The reason is always present in {@code @PreDestroy}. Before that, a more urgent one can replace
+   * it, as when the node loses its quorum during a shutdown.
+   *
+   * @return the reason; empty until the supervisor decides to stop the instance
+   */
+  default Optional<StopReason> stopReason() {
+    return Optional.empty();
+  }
+
+  /**
+   * Saves the kept state that a {@linkplain Run work loop} has changed. Call it where the fields are consistent, for example after each
+   * item. It returns once the state is as durable as after a call: a crash of the child then keeps it, and with
+   * {@link Durability#EACH_CALL} so does the failure of the node. It also works while the child stops gracefully.
+   *
+   * <p>The snapshot is taken between two calls, so the method waits for the running call, timer or reminder. The loop must therefore hold
+   * no lock that these or {@link Stateful#snapshot()} need. For a child without state, the method does nothing.
+   *
+   * @throws OutcomeUnknownException if the state may not be saved, because the child has crashed or ended, the snapshot or its
+   *     replication has failed, or the thread was interrupted, whose interrupt status then remains set
+   * @throws IllegalStateException if a call, timer or life-cycle callback of this child invokes it; their changes are saved when they end
+   */
+  default void checkpoint() {
+    throw new UnsupportedOperationException("checkpoint");
+  }
+
+  /**
    * Schedules a task to run once. Like a call, the task is queued in the mailbox and runs with the
    * application's contexts; an unchecked exception crashes the child unless
    * {@link Supervised#keepOn()} lists it. If the mailbox is full when the task is due, it is

@@ -216,7 +216,7 @@ public final class ChildSpec<T> {
     /**
      * Limits the total time for the running call, the work loop and {@code @PreDestroy} to finish
      * when a child stops. On timeout the supervisor interrupts its threads, abandons them 500 ms
-     * later, and treats the child as stopped. Default: {@link Supervised#shutdownTimeout()} of the
+     * later, invokes {@code @PreDestroy} if that has not run, and treats the child as stopped. Default: {@link Supervised#shutdownTimeout()} of the
      * bean.
      *
      * @param limit positive, at most 365 days

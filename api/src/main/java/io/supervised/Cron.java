@@ -53,7 +53,8 @@ public @interface Cron {
 
   /**
    * The policy for ticks that were due while the child was not running, for example during a failover, a restart or a loss of quorum. Ticks
-   * before the child's first start do not count. Default: {@link Missed#RUN_ONCE}.
+   * before the child's first start do not count. A tick that was already waiting in the mailbox is not missed, and runs in the next
+   * instance. Default: {@link Missed#RUN_ONCE}.
    *
    * @return the policy
    */

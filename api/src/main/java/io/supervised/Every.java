@@ -8,9 +8,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method of a supervised bean with a fixed delay while its child is active: one period after the child has started, and then one
+ * Runs a method of a supervised bean with a fixed delay while its child is active: first after the {@link #initialDelay()}, and then one
  * period after each run has ended. A run waits in the mailbox like a call, and is skipped if the mailbox is full. An exception crashes the
  * child unless {@link Supervised#keepOn()} exempts it, in which case it is logged and the schedule continues.
+ *
+ * <p>The period continues when the child restarts on the same node, and a run that the restart has interrupted is repeated. After a move,
+ * failover or passivation, the schedule begins again with the initial delay. {@link TimeLimit} limits the duration of a run.
  *
  * <pre>{@code
  * @Every("1m")
@@ -32,4 +35,12 @@ public @interface Every {
    * @return a duration from 1 ms to 365 days, such as {@code 10s} or {@code PT10S}, or {@code off}
    */
   String value();
+
+  /**
+   * The time from the start of the child on a node until the first run, with placeholders as in {@link #value()}. An invalid value fails
+   * the deployment. Default: one period.
+   *
+   * @return a duration from zero to 365 days, such as {@code 0s} or {@code 5m}, or the empty string for the default
+   */
+  String initialDelay() default "";
 }

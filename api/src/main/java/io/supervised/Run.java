@@ -22,10 +22,14 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>To stop the child, the supervisor interrupts the thread and waits up to
- * {@link Supervised#shutdownTimeout()} (default: 10 seconds) for the method to return, then invokes
- * {@code @PreDestroy}. On timeout it abandons the instance without {@code @PreDestroy} and logs the
- * thread's stack trace.
+ * <p>To stop the child, the supervisor interrupts the thread at once, unless the loop is
+ * {@link #graceful()}. It waits up to {@link Supervised#shutdownTimeout()} (default: 10 seconds) for
+ * the method to end, and then invokes {@code @PreDestroy}. On timeout it logs the thread's stack
+ * trace, abandons the thread and invokes {@code @PreDestroy} nevertheless, which can end a blocked
+ * {@code accept()} by closing the socket.
+ *
+ * <p>A crash returns the kept state to its last checkpoint. A loop that changes the state takes one
+ * with {@link ChildContext#checkpoint()}.
  *
  * <p>Returning earlier is a normal exit, and throwing is a crash; {@link Supervised#restart()}
  * determines whether the child restarts. A loop that has no more work should block until it is
@@ -37,4 +41,15 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RUNTIME)
 @Target(METHOD)
-public @interface Run {}
+public @interface Run {
+
+  /**
+   * Whether the loop may finish its current item when the child stops. If true,
+   * {@link ChildContext#isActive()} turns false, and the thread is interrupted only after
+   * {@link Supervised#shutdownTimeout()}. Such a loop must not block for long without checking
+   * {@code isActive()}. A node that loses its quorum interrupts every loop at once. Default: false.
+   *
+   * @return true to delay the interrupt
+   */
+  boolean graceful() default false;
+}

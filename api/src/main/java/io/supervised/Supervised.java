@@ -203,7 +203,9 @@ public @interface Supervised {
   /**
    * Limits the total time for the running call, the work loop and {@code @PreDestroy} to finish
    * when a child stops. On timeout the supervisor interrupts its threads, abandons them 500 ms
-   * later, and treats the child as stopped.
+   * later, invokes {@code @PreDestroy} if that has not run, and treats the child as stopped. A work
+   * loop is interrupted at once unless it is {@link Run#graceful()}, and so is all background work
+   * when the node loses its quorum.
    *
    * <p>Default: {@code supervised.node.child-stop-timeout} (10 seconds). Configuration key:
    * {@code supervised.bean.<name>.shutdown-timeout}. {@link ChildSpec.Builder#shutdownTimeout}

@@ -141,8 +141,8 @@ public final class TestNode {
 
   /**
    * Simulates {@code kill -9}, and returns when the other nodes have removed this one. Its children take no last snapshot, its observers get
-   * no further cluster events, and no {@code @PreDestroy} method runs before the test has ended. Because the JVM survives, work loops are
-   * interrupted and running calls may finish. Has no effect after a stop or another fault.
+   * no further cluster events, and no {@code @PreDestroy} method runs before the test has ended. Because the JVM survives, their work is
+   * interrupted, and a call that ignores that may finish. Has no effect after a stop or another fault.
    *
    * @throws AssertionError if another node still lists this one after a minute
    */

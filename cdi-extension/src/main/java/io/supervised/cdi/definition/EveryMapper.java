@@ -17,7 +17,7 @@ final class EveryMapper implements ScheduleMapper {
       schedules.resolve(method, written).ifPresent(text -> {
         Optional<Duration> period = TimerRules.parsePeriod(text);
         if (period.isPresent()) {
-          schedules.every(method, period.get());
+          add(method, period.get(), schedules);
         } else if (TimerRules.hasPlaceholder(written)) { // TimerRules reports invalid literals
           schedules.reject(
               method,
@@ -26,5 +26,20 @@ final class EveryMapper implements ScheduleMapper {
         }
       });
     }
+  }
+
+  private static void add(Method method, Duration period, Schedules schedules) {
+    String written = method.getAnnotation(Every.class).initialDelay();
+    schedules.expand(method, "initialDelay", written).ifPresent(text -> {
+      Optional<Duration> delay = text.isEmpty() ? Optional.of(period) : TimerRules.parseDelay(text);
+      if (delay.isPresent()) {
+        schedules.every(method, period, delay.get());
+      } else if (TimerRules.hasPlaceholder(written)) {
+        schedules.reject(
+            method,
+            "has the initialDelay " + Schedules.quote(written, text) + ", which is not "
+                + TimerRules.DELAY_FORM);
+      }
+    });
   }
 }

@@ -65,22 +65,28 @@ public final class Schedules {
 
   /** Expands the placeholders in an annotation value. Empty if the schedule is switched off, or was rejected. */
   public Optional<String> resolve(Method method, String text) {
-    try {
-      String value = placeholders.expand(text).strip();
-      if (!TimerRules.isOff(value)) {
-        return Optional.of(value);
-      }
-      DefinitionLog.LOG.scheduleOff(method.getDeclaringClass().getName(), method.getName(), text);
-    } catch (IllegalArgumentException unresolved) {
-      reject(method, "has the schedule \"" + text + "\", but " + unresolved.getMessage());
+    Optional<String> value = expand(method, "schedule", text);
+    if (value.filter(TimerRules::isOff).isEmpty()) {
+      return value;
     }
+    DefinitionLog.LOG.scheduleOff(method.getDeclaringClass().getName(), method.getName(), text);
     return Optional.empty();
   }
 
+  /** Expands the placeholders in the named value of an annotation. Empty if it was rejected. */
+  Optional<String> expand(Method method, String member, String text) {
+    try {
+      return Optional.of(placeholders.expand(text).strip());
+    } catch (IllegalArgumentException unresolved) {
+      reject(method, "has the " + member + " \"" + text + "\", but " + unresolved.getMessage());
+      return Optional.empty();
+    }
+  }
+
   /** Runs a method with a fixed delay. */
-  public void every(Method method, Duration period) {
+  void every(Method method, Duration period, Duration initialDelay) {
     method.setAccessible(true);
-    timers.add(new TimedMethod(method, period));
+    timers.add(new TimedMethod(method, period, initialDelay));
   }
 
   /**
@@ -141,8 +147,9 @@ public final class Schedules {
     return "\"" + written + (written.equals(resolved) ? "" : "\" = \"" + resolved) + "\"";
   }
 
-  /** Replaces the schedules of a bean. */
+  /** Replaces the schedules of a bean, and the time limits of its background work. */
   public SupervisedBean applyTo(SupervisedBean bean) {
-    return bean.withSchedules(timers, List.copyOf(crons.values()));
+    SupervisedBean scheduled = bean.withSchedules(timers, List.copyOf(crons.values()));
+    return scheduled.withTimeLimits(new AnnotatedTimeLimits(placeholders, errors).of(scheduled));
   }
 }

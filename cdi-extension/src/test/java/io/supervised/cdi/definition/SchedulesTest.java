@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.supervised.AcceptUnsafe;
 import io.supervised.Cron;
 import io.supervised.Every;
+import io.supervised.Receive;
+import io.supervised.Run;
+import io.supervised.TimeLimit;
 import io.supervised.cdi.LogBook;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -86,6 +89,74 @@ class SchedulesTest {
   void a_malformed_placeholder_is_rejected(String text) {
     assertThatThrownBy(() -> new Placeholders(Optional::of).expand(text))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @TimeLimit("${limit:1m}")
+  static class Limited {
+    @Every(value = "1h", initialDelay = "${delay:}")
+    void poll() {}
+
+    @Every("off")
+    @TimeLimit("5s")
+    void never() {}
+
+    @Schedule
+    @TimeLimit("5s")
+    void nightly() {}
+
+    @Receive
+    @TimeLimit("off")
+    void on(String message) {}
+  }
+
+  @Test
+  void the_time_limit_of_a_method_overrides_that_of_its_bean() {
+    SupervisedBean bean = read(Limited.class, Map.of("limit", "2m"));
+
+    assertThat(bean.timeLimits().methods().entrySet())
+        .extracting(limit -> limit.getKey().getName() + " " + limit.getValue())
+        .containsExactlyInAnyOrder("poll PT2M", "nightly PT5S");
+    assertThat(bean.timeLimits().tasks()).hasMinutes(2);
+    assertThat(errors).isEmpty();
+  }
+
+  @Test
+  void the_initial_delay_is_one_period_unless_it_is_set() {
+    assertThat(read(Limited.class, Map.of()).timers().get(0).initialDelay()).hasHours(1);
+    assertThat(read(Limited.class, Map.of("delay", "0s")).timers().get(0).initialDelay())
+        .isZero();
+    assertThat(errors).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-1s", "soon", "366d"})
+  void an_invalid_delay_or_limit_is_one_error_that_names_the_key(String value) {
+    read(Limited.class, Map.of("delay", value, "limit", value));
+
+    assertThat(errors)
+        .satisfiesExactly(
+            delay -> assertThat(delay).contains("${delay", value),
+            limit -> assertThat(limit).contains("${limit", value));
+  }
+
+  static class WronglyLimited {
+    @Run
+    @TimeLimit("5s")
+    void loop() {}
+
+    @Every(value = "1s", initialDelay = "never")
+    void poll() {}
+  }
+
+  @Test
+  void a_limit_that_would_have_no_effect_and_an_invalid_literal_are_errors() {
+    read(WronglyLimited.class, Map.of());
+
+    assertThat(errors).singleElement().asString().contains("loop()", "@TimeLimit");
+    assertThat(TimerRules.definitionErrors(WronglyLimited.class))
+        .singleElement()
+        .asString()
+        .contains("poll()", "never");
   }
 
   static class Migrated {

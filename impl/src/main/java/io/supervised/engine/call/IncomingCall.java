@@ -524,6 +524,14 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     }
   }
 
+  /** The sender of a message need not wait for its deadline, because the receipt makes a repetition safe. */
+  @Override
+  public void abandon(@Nullable Throwable overrun) {
+    if (background() != null) {
+      abandoned();
+    }
+  }
+
   void abandoned() {
     if (claimReply()) {
       replyTo.abandoned();

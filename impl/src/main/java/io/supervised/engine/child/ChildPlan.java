@@ -25,6 +25,7 @@ import java.util.function.Supplier;
  * @param existsByState whether it is an entity that exists only once a {@code @Creates} method or a unit of work has written its state
  * @param usedUntil a time after which earlier activations have not been used, in epoch milliseconds; {@link Long#MAX_VALUE} if none is known
  * @param replacedAt when it has replaced an earlier child of its name, in epoch milliseconds; negative unless recent
+ * @param schedule what its last activation on this node has left
  */
 public record ChildPlan(
     String name,
@@ -38,7 +39,8 @@ public record ChildPlan(
     Supplier<Map<String, Instant>> ticks,
     boolean existsByState,
     long usedUntil,
-    long replacedAt) {
+    long replacedAt,
+    KeptSchedule schedule) {
 
   /** The name of the child within its supervisor. */
   public String localName() {

@@ -29,6 +29,12 @@ public interface HostedChild extends ChildContext {
   /** Whether the node refuses work that needs the store. */
   boolean isStoreRefusing();
 
+  /** How to treat background work that has the turn, and fails now. */
+  WorkEnd workEnd();
+
+  /** Whether new work would begin without waiting in the mailbox. */
+  boolean isTurnFree();
+
   /** Adds work to the mailbox, or refuses it immediately. */
   void enqueue(Delivery work);
 
@@ -46,6 +52,9 @@ public interface HostedChild extends ChildContext {
 
   /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
   void endForReload();
+
+  /** Whether the lease is about to end, so that the child stops at once. */
+  boolean hasLostLease();
 
   /** Whether this node may currently run children. */
   boolean hasRunPermit();

@@ -282,6 +282,12 @@ public final class State implements Cloneable {
     return lease.inForce() && isLeasedFor(timing().stopEarly() + millis);
   }
 
+  /** For how many milliseconds a call may continue once the lease has lapsed: half of the time for closing, if that much is left. */
+  public long graceAfterLapse() {
+    long half = timing().stopEarly() / 2;
+    return isLeasedFor(half) ? half : 0;
+  }
+
   boolean needsNoLease() {
     return config.available()
         || (epoch != null

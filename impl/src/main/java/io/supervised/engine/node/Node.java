@@ -337,6 +337,7 @@ public final class Node {
     ClusterNode self = parts.directory.localNode();
     LeaveSequence leaving = leaveSequence();
     console.restore();
+    parts.host.beginShutdown();
     long began = System.nanoTime();
     leaving.handOff();
     leaving.awaitObservers();
@@ -353,6 +354,7 @@ public final class Node {
   /** Cleans up after a failed join. */
   public void abortJoin() {
     if (parts.loop.hasStarted()) {
+      parts.host.beginShutdown();
       LeaveSequence leaving = leaveSequence();
       leaving.stopChildren();
       leaving.depart();
@@ -363,6 +365,7 @@ public final class Node {
   /** Ends the node like a killed process, for a test, and then stops its children. */
   public void crash() {
     parts.faults.appearDead();
+    parts.segments.onLeaseExpiring();
     leaveSequence().stopChildren();
     parts.lifecycle.stop();
   }

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
+import io.supervised.StopReason;
 import io.supervised.Token;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
 import io.supervised.engine.child.entity.EntityRecord;
@@ -84,6 +86,7 @@ public final class Activation {
   /** What this activation leaves to the next one. */
   private @Nullable Succession offered;
 
+  private KeptSchedule schedule = KeptSchedule.NONE;
   private boolean uncommittedSuccessor;
   private long starts;
 
@@ -240,6 +243,7 @@ public final class Activation {
     record.moveHistory(record.moveHistory().used(next));
     token = next;
     offered = isOfAnotherStart() ? null : offered;
+    schedule = isOfAnotherStart() ? KeptSchedule.NONE : schedule;
     if (isOfAnotherStart() && work.inUnit()) {
       work = PendingWork.NONE; // of an entity that a unit did not create
     }
@@ -262,6 +266,7 @@ public final class Activation {
             record.usedUntil(),
             context.replacedAt(decision.entry()),
             succession,
+            schedule,
             aheadOfEntry,
             this));
   }
@@ -294,7 +299,21 @@ public final class Activation {
 
   void stop() {
     phase = Phase.STOPPING;
-    context.children().stop(name, requireNonNull(token));
+    context.children().stop(name, requireNonNull(token), stopReason());
+  }
+
+  private StopReason stopReason() {
+    if (decision.entry().isPassivated()) {
+      return StopReason.PASSIVATION;
+    } else if (decision.isMoving()) {
+      return StopReason.MOVE;
+    } else if (!decision.entry().shouldRun() || isOfAnotherStart()) {
+      return StopReason.TERMINATION;
+    }
+    boolean restarts = outdated || record.group().mustStop() || context.node().isPaused(name);
+    return restarts && context.node().canRunHere(record.spec())
+        ? StopReason.RESTART
+        : StopReason.MOVE;
   }
 
   private void report(ChildState state) {
@@ -519,6 +538,7 @@ public final class Activation {
     }
     aheadOfEntry = false;
     reportedEarly = false;
+    schedule = ending.activeMillis() < 0 ? schedule : ending.schedule();
     if (ending.work().inUnit()
         || (work.inUnit() && phase == Phase.STARTING && ending.cause() != null)) {
       work = ending.work();

@@ -1,5 +1,6 @@
 package io.supervised.engine.segment;
 
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.entity.EntityRecord;
 import io.supervised.engine.registry.ChildEntry;
@@ -25,8 +26,12 @@ public interface SegmentChildren {
    */
   void start(StartRequest request);
 
-  /** Answered by {@link SegmentSupervisor#ended}. */
-  void stop(String child, Token token);
+  /**
+   * Answered by {@link SegmentSupervisor#ended}.
+   *
+   * @param reason {@code MOVE} also stands for a shutdown or a lost quorum, of which the segment does not know
+   */
+  void stop(String child, Token token, StopReason reason);
 
   /** Reports that the child has ended, and no call needs to wait here for its next start. */
   void onChildStopped(String child);

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.entity.Succession;
 import io.supervised.engine.registry.StoredSpec;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasState whether the store is known to have a state of the child
  * @param usedUntil as in the history of its entry
  * @param replacedAt as in its {@code ChildPlan}
+ * @param schedule as in its {@code ChildPlan}
  * @param aheadOfEntry whether the new instance has to {@linkplain Activation#awaitEntry wait for its entry}
  * @param succession what the previous activation has offered to this one; usually null
  * @param activation fences and numbers the writes of its states; for the thread of the segments
@@ -33,5 +35,6 @@ public record StartRequest(
     long usedUntil,
     long replacedAt,
     @Nullable Succession succession,
+    KeptSchedule schedule,
     boolean aheadOfEntry,
     Activation activation) {}

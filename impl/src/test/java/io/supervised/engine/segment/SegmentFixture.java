@@ -2,6 +2,7 @@ package io.supervised.engine.segment;
 
 import io.supervised.ClusterNode;
 import io.supervised.Restart;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
@@ -304,7 +305,7 @@ public final class SegmentFixture implements PlainSegmentServices {
   }
 
   @Override
-  public void stop(String child, Token token) {
+  public void stop(String child, Token token, StopReason reason) {
     trace.add("stop " + child);
     if (!slowToStop) {
       segment.ended(child, token, new ActivationOutcome(ExitReason.ASKED, 5, null));

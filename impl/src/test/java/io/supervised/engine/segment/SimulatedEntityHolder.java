@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
@@ -164,7 +165,7 @@ final class SimulatedEntityHolder extends SimulatedSegmentContext {
   }
 
   @Override
-  public void stop(String child, Token token) {
+  public void stop(String child, Token token, StopReason reason) {
     Running entity = requireNonNull(running);
     entity.stopping = true;
     if (entity.active) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
@@ -148,7 +149,7 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
   }
 
   @Override
-  public void stop(String child, Token token) {
+  public void stop(String child, Token token, StopReason reason) {
     later(() -> simulation.ended(child, token, ExitReason.ASKED));
   }
 

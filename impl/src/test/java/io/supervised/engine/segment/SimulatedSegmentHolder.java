@@ -4,6 +4,7 @@ import static io.supervised.engine.segment.MoveSimulation.CHILD;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.ClusterNode;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.ExitReason;
@@ -187,7 +188,7 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   }
 
   @Override
-  public void stop(String child, Token token) {
+  public void stop(String child, Token token, StopReason reason) {
     later(() -> simulation.stopped(this, token));
   }
 

@@ -7,9 +7,12 @@ import io.supervised.DeliveryPolicy;
 import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
+import io.supervised.Run;
 import io.supervised.SupervisedEntity;
+import io.supervised.TimeLimit;
 import io.supervised.faults.combination.run.Audit;
 import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
@@ -22,8 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Reminders and messages compete for one slot on each node. Each has a single attempt, which neither the wait nor an
- * outage may use up.
+ * Reminders and messages compete for one slot on each node. Each has a single attempt, which neither the wait, an
+ * outage nor a stop may use up. A work loop follows the started chores with its checkpoints.
  */
 public final class Jobs implements Feature {
   private static final List<String> IDS = List.of("a", "b", "c", "d", "e", "f");
@@ -69,8 +72,12 @@ public final class Jobs implements Feature {
     }
 
     @Receive
+    @TimeLimit("1h")
     public void on(Chore chore) {
       mostConcurrent = Math.max(mostConcurrent, provider.serve());
+      if (!self.isActive()) {
+        throw new IllegalStateException("it leaves the chore to its successor");
+      }
       if (chore.next().isEmpty()) {
         open--;
       } else {
@@ -84,9 +91,50 @@ public final class Jobs implements Feature {
     }
   }
 
+  @SupervisedEntity(passivateAfter = "1s")
+  public static class Follower {
+    @Inject
+    ChildContext self;
+
+    @Keep
+    volatile int announced;
+
+    @Keep
+    volatile int followed;
+
+    @Run(graceful = true)
+    void follow() {
+      while (self.isActive()) {
+        if (followed < announced) {
+          followed = announced;
+          checkpoint();
+        }
+        LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+      }
+    }
+
+    private void checkpoint() {
+      try {
+        self.checkpoint();
+      } catch (OutcomeUnknownException unsaved) {
+        followed = 0; // it follows again
+      }
+    }
+
+    public synchronized int announce() {
+      announced = announced + 1;
+      return followed;
+    }
+
+    @ReadOnly
+    public boolean hasFollowed() {
+      return followed == announced;
+    }
+  }
+
   @Override
   public List<Class<?>> beans() {
-    return List.of(Job.class, Provider.class);
+    return List.of(Job.class, Provider.class, Follower.class);
   }
 
   @Override
@@ -96,6 +144,8 @@ public final class Jobs implements Feature {
     int concurrent = client.ask(
         "starts job/" + id, bank -> bank.entities(Job.class).get(id).start(client.key(), next));
     assertThat(concurrent).as("the concurrent requests of job/" + id).isLessThanOrEqualTo(1);
+    client.ask(
+        "announces it", bank -> bank.entities(Follower.class).get(IDS.get(0)).announce());
   }
 
   @Override
@@ -103,5 +153,7 @@ public final class Jobs implements Feature {
     Entities<Job> jobs = audit.bank().entities(Job.class);
     Timing.patiently("the end of each chore")
         .until(() -> IDS.stream().mapToInt(id -> jobs.get(id).open()).sum() == 0);
+    Timing.patiently("the follower")
+        .until(() -> audit.bank().entities(Follower.class).get(IDS.get(0)).hasFollowed());
   }
 }

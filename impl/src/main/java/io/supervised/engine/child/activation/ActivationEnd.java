@@ -2,18 +2,24 @@ package io.supervised.engine.child.activation;
 
 import io.supervised.ClusterNode;
 import io.supervised.StateUnavailableException;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.StackOf;
 import io.supervised.engine.child.Thrown;
+import io.supervised.engine.child.WorkEnd;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * a crash or a failed start.
  *
  * <p>Everything that the child does while it stops has a time limit. After that, its threads are interrupted and soon
- * abandoned, and the activation counts as ended. Thread-safe.
+ * abandoned. The activation counts as ended once its instance is destroyed. {@link WorkEnd} has the rules for the work that
+ * still runs. Thread-safe.
  */
 final class ActivationEnd implements CommitContext.Ending {
 
@@ -41,6 +48,25 @@ final class ActivationEnd implements CommitContext.Ending {
   private volatile boolean stopRequested;
   private volatile boolean timedOut;
   private volatile boolean awaitingCalls;
+
+  /** Whether its segment is closing, and only waits for running calls before it requests the stop. */
+  private volatile boolean announced;
+
+  private volatile boolean leaseLost;
+
+  /** Null until the stop is requested or the end begins. */
+  private volatile @Nullable StopReason reason;
+
+  /** The reason for an instance that is destroyed before the activation ends. */
+  private volatile @Nullable StopReason discarding;
+
+  /** Whether the call or work that has the turn has begun the end. */
+  private volatile boolean endedByTurn;
+
+  /** Whether a thread of its own destroys the instance, and then completes the end. */
+  private boolean abandoned;
+
+  private @Nullable Instance undestroyed;
   private ExitReason exit = ExitReason.CRASHED; // unless another reason is set
   private boolean selfInitiated;
   private @Nullable Throwable cause;
@@ -76,7 +102,7 @@ final class ActivationEnd implements CommitContext.Ending {
   }
 
   /** Whether a crash has left the instance in an unknown state, from which no work may continue. */
-  private synchronized boolean hasCrashed() {
+  synchronized boolean hasCrashed() {
     return selfInitiated && exit.isCrash();
   }
 
@@ -84,6 +110,40 @@ final class ActivationEnd implements CommitContext.Ending {
   @Override
   public boolean hasFailed() {
     return timedOut || hasCrashed() || !child.hasRunPermit();
+  }
+
+  /** Null until the instance is to stop. */
+  @Nullable
+  StopReason stopReason() {
+    if (leaseLost || !child.hasRunPermit()) {
+      return StopReason.QUORUM_LOSS;
+    }
+    StopReason known = discarding != null ? discarding : reason;
+    return known == null && announced ? host.handoffReason() : known;
+  }
+
+  /** How to treat the work that has the turn, if it fails now. */
+  WorkEnd workEnd() {
+    return WorkEnd.of(stopReason(), endedByTurn);
+  }
+
+  /** Whether the child's code is to learn of a stop that is not requested yet. A loop without a grace period serves the last calls. */
+  boolean isStopVisible() {
+    return leaseLost || (announced && host.stopsGracefully(child.bean()));
+  }
+
+  boolean hasLostLease() {
+    return leaseLost;
+  }
+
+  /** Destroys an instance other than the activation's last. */
+  void discard(StopReason why, Runnable destruction) {
+    discarding = why;
+    try {
+      destruction.run();
+    } finally {
+      discarding = null;
+    }
   }
 
   // ---- start
@@ -136,6 +196,7 @@ final class ActivationEnd implements CommitContext.Ending {
   private synchronized void refuseStart() {
     phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
     exit = ExitReason.NOT_TRIED;
+    reason = reason == null ? StopReason.RESTART : reason;
   }
 
   /**
@@ -156,28 +217,55 @@ final class ActivationEnd implements CommitContext.Ending {
     return true;
   }
 
-  /** Registers the work loop that is about to start. */
-  synchronized void registerLoop(InterruptibleTask task) {
-    loop = task;
+  /** Starts the work loop, unless the child is stopping. */
+  synchronized void startLoop(InterruptibleTask task, Runnable start) {
+    if (isRunning() && !leaseLost) {
+      loop = task;
+      start.run();
+    }
   }
 
   // ---- causes of the end
 
+  /** Tells long work to end, because a stop request will follow. */
+  void announceStop() {
+    announced = true;
+  }
+
   /** Handles a stop request. */
-  void requestStop() {
+  void requestStop(StopReason why) {
     synchronized (this) {
       if (stopRequested || phase == Phase.ENDED) {
         return;
       }
+      reason =
+          reason == null ? why : reason; // first, because work that sees the request asks for it
       stopRequested = true;
       startStopTimeout(plan().stopTimeout());
       if (phase != Phase.ACTIVE) {
         return; // it is starting or ending, and will see the request
       }
       phase = Phase.ENDING;
-      interruptLoop();
+      interruptWork();
     }
     finishAsync();
+  }
+
+  /** Ends any grace period of the background work. A stop request follows, unless the child is already stopping. */
+  synchronized void loseLease() {
+    leaseLost = true;
+    interruptWork();
+  }
+
+  /** Interrupts the background work that gets no grace period. */
+  private void interruptWork() {
+    WorkEnd rule = WorkEnd.of(stopReason(), false);
+    if (rule.interruptsAtOnce(host.stopsGracefully(child.bean()))) {
+      interruptLoop();
+    }
+    if (rule.interruptsAtOnce(true)) {
+      child.calls().running().interruptBackground();
+    }
   }
 
   /** An exception that only passes through from another child must not take this one down. */
@@ -188,7 +276,7 @@ final class ActivationEnd implements CommitContext.Ending {
 
   @Override
   public void failState(Throwable failure) {
-    crashByCall(failure, plan().stopTimeout(), ChildLog.LOG::stateNotSavedAfterCall);
+    crashByCall(failure, plan().stopTimeout(), hasTurn(), ChildLog.LOG::stateNotSavedAfterCall);
   }
 
   /**
@@ -197,12 +285,29 @@ final class ActivationEnd implements CommitContext.Ending {
    */
   @Override
   public void crash(Throwable thrown) {
-    crashByCall(thrown, plan().stopTimeout(), ChildLog.LOG::callCrashed);
+    boolean isBackground =
+        child.calls().running().current().map(Delivery::background).isPresent();
+    if (workEnd().isFailure() || !(isBackground || leaseLost)) {
+      crashByCall(thrown, plan().stopTimeout(), hasTurn(), ChildLog.LOG::callCrashed);
+    } else if (beginEnd(ExitReason.ASKED, null, plan().stopTimeout(), false)) {
+      finishAsync(); // it has only reacted to the stop, but the instance may be inconsistent
+    }
+  }
+
+  /** Ends a child at once, because a call has exceeded a time limit. */
+  void crashByStuckCall(Throwable failure, boolean hasTurn, FailureMessage message) {
+    crashByCall(failure, Duration.ZERO, hasTurn, message);
+  }
+
+  /** Whether this thread acts for the call that has the turn, as the completion of its stage does too. */
+  private boolean hasTurn() {
+    return child.calls().running().current().filter(Delivery::isConcurrent).isEmpty();
   }
 
   /** Ends a child that a call has crashed, within the given time. Queued calls wait for the next activation. */
-  void crashByCall(Throwable failure, Duration timeout, FailureMessage message) {
-    if (beginEnd(ExitReason.CRASHED_BY_CALL, failure, timeout)) {
+  private void crashByCall(
+      Throwable failure, Duration timeout, boolean byTurn, FailureMessage message) {
+    if (beginEnd(ExitReason.CRASHED_BY_CALL, failure, timeout, byTurn)) {
       host.holdCalls(child);
       report(failure, message);
       finishAsync();
@@ -222,7 +327,7 @@ final class ActivationEnd implements CommitContext.Ending {
 
   /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
   void endForReload() {
-    if (beginEnd(ExitReason.RELOADED, null, plan().stopTimeout())) {
+    if (beginEnd(ExitReason.RELOADED, null, plan().stopTimeout(), hasTurn())) {
       host.holdCalls(child);
       finishAsync();
     }
@@ -236,7 +341,9 @@ final class ActivationEnd implements CommitContext.Ending {
 
   @Override
   public synchronized void stopLoop() {
-    interruptLoop();
+    if (WorkEnd.STOP.interruptsAtOnce(host.stopsGracefully(child.bean()))) {
+      interruptLoop();
+    }
   }
 
   /** Handles the return or the exception of the work loop. */
@@ -244,37 +351,49 @@ final class ActivationEnd implements CommitContext.Ending {
     if (child.isTerminating()) {
       return; // the activation has yet to deliver its outbox
     }
-    if (beginEndAfterLoop(thrown == null ? ExitReason.NORMAL : ExitReason.CRASHED, thrown)) {
-      if (thrown != null) {
+    if (isStopVisible()) {
+      return; // the stop request follows
+    }
+    ExitReason own = thrown == null ? ExitReason.NORMAL : ExitReason.CRASHED;
+    ExitReason how = child.hasRunPermit() ? own : ExitReason.ASKED;
+    if (beginEndAfterLoop(how, how.isCrash() ? thrown : null)) {
+      if (thrown != null && how.isCrash()) {
         report(thrown, ChildLog.LOG::crashed);
       }
       finish();
     }
   }
 
-  private synchronized boolean beginEndAfterLoop(ExitReason reason, @Nullable Throwable failure) {
+  private synchronized boolean beginEndAfterLoop(ExitReason how, @Nullable Throwable failure) {
     if (phase == Phase.ACTIVE) {
       loop = null; // the stop need not wait for it
     }
-    return beginEnd(reason, failure, plan().stopTimeout());
+    return beginEnd(how, failure, plan().stopTimeout(), false);
   }
 
   /** Begins to end the activation for this reason; false if it is not active. */
   private synchronized boolean beginEnd(
-      ExitReason reason, @Nullable Throwable failure, Duration timeout) {
+      ExitReason how, @Nullable Throwable failure, Duration timeout, boolean byTurn) {
     if (phase != Phase.ACTIVE) {
       return false;
     }
+    endedByTurn = byTurn && stopReason() == null;
+    reason = switch (how) {
+      case ASKED -> Objects.requireNonNullElse(stopReason(), StopReason.RESTART);
+      case NORMAL -> StopReason.COMPLETION;
+      case NOT_TRIED, RELOADED -> StopReason.RESTART;
+      case CRASHED, CRASHED_BY_CALL -> StopReason.CRASH;
+    };
     phase = Phase.ENDING;
     selfInitiated = true;
-    exit = reason;
+    exit = how;
     cause = failure;
     StateKeeper keeper = child.keeper();
-    if (keeper != null && reason.isCrash()) {
+    if (keeper != null && how.isCrash()) {
       keeper.freeze();
     }
     startStopTimeout(timeout);
-    interruptLoop();
+    interruptWork();
     return true;
   }
 
@@ -315,31 +434,57 @@ final class ActivationEnd implements CommitContext.Ending {
   /** Waits for the work loop and the running calls, then destroys the instance. */
   void finish() {
     InterruptibleTask running;
-    Instance ending;
+    boolean hasInstance;
+    boolean isLate;
     synchronized (this) {
       worker = Thread.currentThread();
       running = loop;
-      ending = child.detachInstance();
+      undestroyed = takeInstance();
+      hasInstance = undestroyed != null;
+      isLate = abandoned;
     }
     child.timers().end();
     child.mailbox().close();
     try {
       child.parts().forEach(ActivationPart::stopping);
-      if (running != null) {
-        running.awaitEnd();
+      if (!isLate) {
+        awaitWork(running);
       }
-      awaitingCalls = true;
-      child.calls().awaitEnd(() -> !hasFailed());
-      stopAwaitingCalls();
-      if (ending != null && !host.deferDestroy(ending)) {
-        child.lifecycle().saveAndDestroy(ending, child.keeper());
+      if (hasInstance && !host.deferDestroy(this::takeInstance)) {
+        child.lifecycle().saveAndDestroy(child.keeper());
       }
-    } catch (InterruptedException abandoned) {
+    } catch (InterruptedException expired) {
+      abandon();
       Thread.currentThread().interrupt();
     } catch (Throwable failed) {
-      ChildLog.LOG.stopFailed(plan().name(), child.node(), child.token(), Thrown.printable(failed));
+      reportStopFailure(failed);
     }
-    complete();
+    synchronized (this) {
+      worker = null;
+      if (!abandoned) {
+        complete();
+      }
+    }
+  }
+
+  private void awaitWork(@Nullable InterruptibleTask running) throws InterruptedException {
+    if (running != null) {
+      running.awaitEnd();
+    }
+    awaitingCalls = true;
+    child.calls().awaitEnd(() -> !hasFailed());
+    stopAwaitingCalls();
+  }
+
+  private void reportStopFailure(Throwable failed) {
+    ChildLog.LOG.stopFailed(plan().name(), child.node(), child.token(), Thrown.printable(failed));
+  }
+
+  /** Returns the instance to the one thread that is to destroy it; null for any other. */
+  synchronized @Nullable Instance takeInstance() {
+    Instance last = undestroyed == null ? child.detachInstance() : undestroyed;
+    undestroyed = null;
+    return last;
   }
 
   private synchronized void stopAwaitingCalls() {
@@ -354,7 +499,7 @@ final class ActivationEnd implements CommitContext.Ending {
     if (keeper != null) {
       keeper.replication().timeOut();
     }
-    child.calls().interrupt();
+    child.calls().running().interrupt();
     if (worker != null && !isWaiting()) {
       worker.interrupt();
     }
@@ -367,7 +512,7 @@ final class ActivationEnd implements CommitContext.Ending {
 
   /** Abandons the threads that still run when the grace period after the interrupt expires. */
   private synchronized void abandon() {
-    if (phase == Phase.ENDED) {
+    if (phase == Phase.ENDED || abandoned) {
       return;
     }
     child.calls().abandonRunning();
@@ -378,6 +523,28 @@ final class ActivationEnd implements CommitContext.Ending {
     }
     if (worker != null) {
       worker.interrupt();
+    }
+    Instance last = host.deferDestroy(this::takeInstance) ? null : takeInstance();
+    if (last == null || limit == null) {
+      complete();
+      return;
+    }
+    abandoned = true;
+    limit.limitDestruction(this::complete);
+    Throwable overrun = endedByTurn ? cause : null;
+    try {
+      host.threads().execute(() -> destroyAbandoned(last, overrun));
+    } catch (RuntimeException | Error noThread) {
+      ChildLog.LOG.noThreadForStop(plan().name(), child.node(), child.token(), noThread);
+      complete();
+    }
+  }
+
+  private void destroyAbandoned(Instance last, @Nullable Throwable overrun) {
+    try {
+      child.lifecycle().destroyAbandoned(last, overrun);
+    } catch (Throwable failed) {
+      reportStopFailure(failed);
     }
     complete();
   }
@@ -407,10 +574,21 @@ final class ActivationEnd implements CommitContext.Ending {
         : ActivationOutcome.NEVER_ACTIVE;
     boolean stopped =
         stopRequested && !selfInitiated; // a crash before the stop request remains a crash
+    KeptSchedule schedule = keptSchedule(activeMillis);
     ActivationOutcome outcome = stopped
-        ? new ActivationOutcome(ExitReason.ASKED, activeMillis, null)
-        : new ActivationOutcome(exit, activeMillis, cause, work);
+        ? new ActivationOutcome(ExitReason.ASKED, activeMillis, null, PendingWork.NONE, schedule)
+        : new ActivationOutcome(exit, activeMillis, cause, work, schedule);
     host.listener().ended(child, outcome);
     child.usedLedger().ifPresent(ledger -> ledger.scheduler().end());
+  }
+
+  private KeptSchedule keptSchedule(long activeMillis) {
+    if (reason == StopReason.PASSIVATION || child.isTerminating()) {
+      return KeptSchedule.NONE;
+    }
+    long start = host.timerClock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(activeMillis);
+    boolean byLoop = selfInitiated && exit == ExitReason.CRASHED;
+    return new KeptSchedule(
+        child.timers().dueTimes(), byLoop ? OptionalLong.of(start) : OptionalLong.empty());
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import org.jspecify.annotations.Nullable;
 
@@ -9,11 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param activeMillis how long it was active, negative if it never was
  * @param cause why it crashed; null if it did not, or if a stop had already been requested
  * @param work the reminders and messages that wait for a child whose start has failed
+ * @param schedule what it leaves to a restart on this node, if it was active
  */
 public record ActivationOutcome(
-    ExitReason exit, long activeMillis, @Nullable Throwable cause, PendingWork work) {
+    ExitReason exit,
+    long activeMillis,
+    @Nullable Throwable cause,
+    PendingWork work,
+    KeptSchedule schedule) {
   public ActivationOutcome(ExitReason exit, long activeMillis, @Nullable Throwable cause) {
-    this(exit, activeMillis, cause, PendingWork.NONE);
+    this(exit, activeMillis, cause, PendingWork.NONE, KeptSchedule.NONE);
   }
 
   /** The value of {@code activeMillis} for an activation that never became active. */

@@ -7,14 +7,11 @@ import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.StateKeeper;
-import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.LedgerSection;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +106,7 @@ record ActivationStart(
       schedulePeriodicSave();
       host.workLoop(bean)
           .filter(any -> !child.isTerminating())
-          .ifPresent(method -> startLoop(created, method));
+          .ifPresent(method -> new WorkLoop(child, host, log, created, method).start());
     });
     if (active) {
       child.parts().forEach(ActivationPart::activated);
@@ -135,29 +132,5 @@ record ActivationStart(
     if (keeper != null && keeper.rules().durability() == Durability.EVERY) {
       child.timers().saveEvery(keeper.rules().interval(), keeper);
     }
-  }
-
-  private void startLoop(Instance created, Method method) {
-    InterruptibleTask loop = host.threads().interruptible(() -> run(created, method));
-    child.end().registerLoop(loop);
-    try {
-      host.threads().executeLoop("run-" + child.plan().name(), loop);
-    } catch (OutOfMemoryError noThread) {
-      child.end().noThreadForLoop(noThread);
-    }
-  }
-
-  private void run(Instance running, Method method) {
-    LogContext logged = log.enter();
-    Throwable thrown = null;
-    try {
-      running.invoke(method, new Object[0]);
-    } catch (InvocationTargetException failed) {
-      thrown = failed.getTargetException();
-    } catch (Throwable unusable) {
-      thrown = unusable;
-    }
-    child.end().loopEnded(thrown);
-    LogContext.leave(logged);
   }
 }

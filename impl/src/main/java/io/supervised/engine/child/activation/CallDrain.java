@@ -49,7 +49,7 @@ public final class CallDrain {
               child.hasRunPermit() && (!paused.contains(child) || child.calls().owesReplyFor(0)))
           .toList();
       if (awaited.stream().anyMatch(child -> elapsed < stopTimeoutNanos(child))) {
-        awaited.forEach(LiveChild::announceStop);
+        awaited.forEach(child -> child.end().announceStop());
         return false;
       }
       stop.run();

@@ -319,7 +319,11 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     }
     LogContext before = log.enter();
     try {
-      call.perform(new FilteredInstance(child, host.filters(), call, instance));
+      if (child.hasLostLease()) { // only now, or the call could miss its interrupt
+        call.refuse(Refusal.NO_LEASE);
+      } else {
+        call.perform(new FilteredInstance(child, host.filters(), call, instance));
+      }
     } finally {
       LogContext.leave(before);
       running.end(runningCall);
@@ -459,7 +463,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     Throwable stack = StackOf.thread(call.thread());
     ActivationEnd.FailureMessage replaced =
         (name, node, token, cause) -> ChildLog.LOG.replaced(name, node, token, time, stack);
-    child.end().crashByCall(new StuckCallException(time, stack), Duration.ZERO, replaced);
+    child.end().crashByStuckCall(new StuckCallException(time, stack), call.isExclusive(), replaced);
   }
 
   private static Duration seconds(Running call) {
@@ -548,9 +552,9 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     mailbox.awaitIdle();
   }
 
-  /** Interrupts the calls that do not run on their caller's thread. */
-  void interrupt() {
-    running.interrupt();
+  /** The running calls, for their interrupts. */
+  RunningCalls running() {
+    return running;
   }
 
   /** Leaves the calls that still run to the host, because the activation ends without them. */

@@ -1,6 +1,10 @@
 package io.supervised.engine.child.activation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.ClusterNode;
+import io.supervised.Run;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ChildPlan;
@@ -46,6 +50,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +89,9 @@ public final class ChildHost {
   private volatile boolean countsCalls;
   private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
   private volatile @Nullable Queue<Instance> undestroyed; // set by a simulated kill
+  private final LoopCheckpoints loopCheckpoints = new LoopCheckpoints();
+  private volatile StopReason handoffReason = StopReason.MOVE;
+  private volatile boolean leaseExpiring;
   private volatile boolean called; // since the last scan for running calls
 
   /**
@@ -122,6 +130,9 @@ public final class ChildHost {
   public void start(ChildPlan plan, Token token, ClusterNode node) {
     LiveChild live = new LiveChild(plan, node, token, this);
     children.put(plan.name(), live);
+    if (leaseExpiring) {
+      live.end().loseLease();
+    }
     listener.starting(live);
     try {
       threads.startQueue().add(live.start(), plan.bean().passivates());
@@ -142,14 +153,44 @@ public final class ChildHost {
         : CompletableFuture.completedFuture(null);
   }
 
-  public void stop(String child, Token token) {
+  public void stop(String child, Token token, StopReason reason) {
     find(child, token).ifPresent(live -> {
       boolean starting = !live.isRunning();
-      live.end().requestStop();
+      live.end().requestStop(reason == StopReason.MOVE ? handoffReason : reason);
       if (starting) {
         threads.startQueue().exempt(live.start());
       }
     });
+  }
+
+  /** From now on, a child that leaves this node does so because the node shuts down. */
+  public void beginShutdown() {
+    handoffReason = StopReason.SHUTDOWN;
+  }
+
+  /** Why a child leaves this node. */
+  StopReason handoffReason() {
+    return handoffReason;
+  }
+
+  /**
+   * Interrupts all work before another node may take the children over, including that of children which are already stopping. Their
+   * segments must close next.
+   *
+   * @param callMillis how long a call may continue, so that a short one can still answer its caller
+   */
+  public void onLeaseExpiring(long callMillis) {
+    leaseExpiring = true;
+    List<LiveChild> affected = List.copyOf(children.values());
+    affected.forEach(child -> child.end().loseLease());
+    deliveries.observerTurns().interrupt();
+    var unused = threads.trySchedule(
+        () -> affected.forEach(child -> child.calls().running().interrupt()), callMillis);
+  }
+
+  /** Called before the segments open again. */
+  public void onLeaseRegained() {
+    leaseExpiring = false;
   }
 
   /** Removes an activation that has ended, unless the next one has replaced it. */
@@ -397,6 +438,17 @@ public final class ChildHost {
     return loops.computeIfAbsent(bean.type(), type -> bean.workLoop());
   }
 
+  /** Whether the bean has no work loop that expects its interrupt as soon as the child stops. */
+  boolean stopsGracefully(SupervisedBean bean) {
+    return workLoop(bean)
+        .map(loop -> requireNonNull(loop.getAnnotation(Run.class)).graceful())
+        .orElse(true);
+  }
+
+  LoopCheckpoints loopCheckpoints() {
+    return loopCheckpoints;
+  }
+
   CallModes modes(Class<?> bean) {
     return modes.computeIfAbsent(bean, CallModes::new);
   }
@@ -425,9 +477,12 @@ public final class ChildHost {
   }
 
   /** Takes over the instance of a stopped child if callbacks are suspended. */
-  boolean deferDestroy(Instance instance) {
+  boolean deferDestroy(Supplier<@Nullable Instance> stopped) {
     Queue<Instance> instances = undestroyed;
-    return instances != null && instances.add(instance);
+    if (instances != null) {
+      Optional.ofNullable(stopped.get()).ifPresent(instances::add);
+    }
+    return instances != null;
   }
 
   int mailboxCapacity() {

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.StopReason;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.CallCommit;
@@ -21,6 +22,7 @@ import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -80,8 +82,18 @@ final class CommittingInstance implements DeliveryContext {
     List<CommitParticipant> participants =
         host.participants().of(child, method, mode, call.participants());
     return new CallCommit(this, mode, receipt, participants)
-        .run(
-            () -> child.calls().limitStage(method, mode, current.invoke(method, call.arguments())));
+        .run(() -> child.calls().limitStage(method, mode, invoke(call)));
+  }
+
+  private @Nullable Object invoke(Invocation call)
+      throws IllegalAccessException, InvocationTargetException {
+    Method method = call.method();
+    Duration limit = child.bean().timeLimits().of(method);
+    if (limit == null || (call.delivery().hasCaller() && call.delivery().background() == null)) {
+      return current.invoke(method, call.arguments());
+    }
+    return new LimitedRun(child, host.threads(), call.mode(), method.getName() + "()", limit)
+        .invoke(() -> current.invoke(method, call.arguments()));
   }
 
   /** The entity was started for a unit of work, and any call creates it. */
@@ -100,7 +112,13 @@ final class CommittingInstance implements DeliveryContext {
     try {
       new CallCommit(this, mode, null, host.participants().of(child, null, mode, List.of()))
           .run(() -> {
-            current.instance().run(task);
+            Duration limit = child.bean().timeLimits().tasks();
+            if (limit == null) {
+              current.instance().run(task);
+            } else {
+              new LimitedRun(child, host.threads(), mode, "a scheduled task", limit)
+                  .run(() -> current.instance().run(task));
+            }
             return null;
           });
     } catch (ReflectiveOperationException impossible) {
@@ -233,7 +251,7 @@ final class CommittingInstance implements DeliveryContext {
   @Override
   public void replaceInstance(Initializer initializer) throws Exception {
     child.timers().cancelTasks();
-    current.destroy();
+    child.end().discard(StopReason.RESTART, current::destroy);
     initializing = true;
     try {
       current.set(child.bean().factory().create(child));

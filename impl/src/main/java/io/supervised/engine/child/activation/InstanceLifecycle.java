@@ -1,5 +1,6 @@
 package io.supervised.engine.child.activation;
 
+import io.supervised.StopReason;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.StateKeeper;
@@ -9,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and destroys the instance of an activation, within the call chain and log context of its child. */
-record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
+record InstanceLifecycle(LiveChild child, ChildHost host, LogContext log) {
 
   /** Creates and restores an instance; throws whatever its code throws. */
   Instance create(@Nullable StateKeeper keeper) throws Exception {
@@ -27,7 +28,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
       keeper.open(created);
     } catch (Exception | Error failed) {
       try {
-        created.destroy();
+        child.end().discard(StopReason.CRASH, created::destroy);
       } catch (RuntimeException | Error alsoFailed) {
         failed.addSuppressed(alsoFailed);
       }
@@ -43,16 +44,38 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
     });
   }
 
-  /** Saves the state, if there is a keeper, and destroys the instance. */
-  void saveAndDestroy(Instance ending, @Nullable StateKeeper keeper) throws Exception {
-    runInChildContext(() -> {
+  /** Saves the state, if there is a keeper, and destroys the instance unless it was abandoned meanwhile. */
+  void saveAndDestroy(@Nullable StateKeeper keeper) {
+    run(() -> {
       boolean saved = keeper == null || saveLast(keeper);
       child.closeRecord();
-      child.destroy(ending);
+      if (keeper != null && child.end().hasCrashed()) {
+        host.workLoop(child.bean())
+            .ifPresent(loop -> host.loopCheckpoints().reportIfDiscarded(child, loop, keeper));
+      }
+      Instance last = child.end().takeInstance();
+      if (last != null) {
+        child.destroy(last);
+      }
       if (saved && !child.end().hasFailed()) {
         child.heldEvents().commitLast();
       }
-      return ending;
+    });
+  }
+
+  /**
+   * Destroys an instance whose threads still run, which may be the only way to end them.
+   *
+   * @param overrun the failure of the work that has the turn, if that has caused the end
+   */
+  void destroyAbandoned(Instance last, @Nullable Throwable overrun) {
+    run(() -> {
+      try {
+        child.calls().running().exclusive().ifPresent(work -> work.abandon(overrun));
+      } finally {
+        child.closeRecord();
+        child.destroy(last);
+      }
     });
   }
 
@@ -73,13 +96,13 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
   }
 
   private <T, X extends Exception> T runInChildContext(Work<T, X> work) throws X {
-    CallChains.Link before = chains.enter(List.of(), child.plan().name());
+    CallChains.Link before = host.chains().enter(List.of(), child.plan().name());
     LogContext logged = log.enter();
     try {
       return work.call();
     } finally {
       LogContext.leave(logged);
-      chains.leave(before);
+      host.chains().leave(before);
     }
   }
 }

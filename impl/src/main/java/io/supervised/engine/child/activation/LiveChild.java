@@ -8,9 +8,11 @@ import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Reminder;
 import io.supervised.Scheduled;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.child.WorkEnd;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
@@ -25,6 +27,7 @@ import io.supervised.engine.child.entity.EntityActivation;
 import io.supervised.engine.child.entity.EntityLife;
 import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Mailbox;
@@ -73,7 +76,6 @@ public final class LiveChild implements EntityActivation, Movable {
   private volatile @Nullable StateKeeper keeper;
   private volatile @Nullable ChildLedger ledger;
   private volatile Map<ActivationPart.Factory<?>, ActivationPart> parts = Collections.emptyMap();
-  private volatile boolean stopAnnounced;
   private volatile boolean lastSnapshotTaken;
   private volatile @Nullable Thread destroying;
 
@@ -140,10 +142,33 @@ public final class LiveChild implements EntityActivation, Movable {
 
   @Override
   public boolean isActive() {
-    return !stopAnnounced
-        && end.isStartingOrActive()
+    return end.isStartingOrActive()
+        && !end.isStopVisible()
         && hasRunPermit()
         && !replicatedLedger().terminating();
+  }
+
+  @Override
+  public Optional<StopReason> stopReason() {
+    StopReason reason = end.stopReason();
+    // An entity that has deleted itself may restart only to make way for its successor.
+    return (reason == null || reason == StopReason.RESTART)
+            && replicatedLedger().terminating()
+        ? Optional.of(StopReason.TERMINATION)
+        : Optional.ofNullable(reason);
+  }
+
+  @Override
+  public WorkEnd workEnd() {
+    return end.workEnd();
+  }
+
+  @Override
+  public void checkpoint() {
+    if (host.chains().current().contains(plan.name())) {
+      throw WorkLog.LOG.checkpointInCall(plan.name());
+    }
+    host.loopCheckpoints().take(this);
   }
 
   @Override
@@ -404,7 +429,7 @@ public final class LiveChild implements EntityActivation, Movable {
 
   /** The lifecycle that creates and destroys its instance. */
   InstanceLifecycle lifecycle() {
-    return new InstanceLifecycle(this, host.chains(), log);
+    return new InstanceLifecycle(this, host, log);
   }
 
   /** The tracker of its phase and its end. */
@@ -432,6 +457,11 @@ public final class LiveChild implements EntityActivation, Movable {
   }
 
   @Override
+  public boolean hasLostLease() {
+    return end.hasLostLease();
+  }
+
+  @Override
   public boolean isStoreRefusing() {
     return host.isStoreRefusing();
   }
@@ -439,6 +469,11 @@ public final class LiveChild implements EntityActivation, Movable {
   @Override
   public void enqueue(Delivery work) {
     mailbox.add(work);
+  }
+
+  @Override
+  public boolean isTurnFree() {
+    return mailbox.isFree();
   }
 
   @Override
@@ -563,13 +598,6 @@ public final class LiveChild implements EntityActivation, Movable {
   @Override
   public void endForReload() {
     end.endForReload();
-  }
-
-  /**
-   * Tells a long call to end. A work loop must not learn of it, because its return would count as the child's own end.
-   */
-  void announceStop() {
-    stopAnnounced = host.workLoop(bean()).isEmpty();
   }
 
   /** Runs the {@code @PreDestroy} methods of the last instance. */

@@ -13,6 +13,8 @@ final class StopTimeout {
 
   private static final long GRACE_MILLIS = 500;
 
+  private static final long DESTROY_MILLIS = 1_000;
+
   private final ChildThreads threads;
   private final Runnable interrupt;
   private final Runnable abandon;
@@ -38,6 +40,11 @@ final class StopTimeout {
       next = threads.schedule(abandon, GRACE_MILLIS);
     }
     interrupt.run();
+  }
+
+  /** Limits the time for the {@code @PreDestroy} methods of an abandoned instance. */
+  synchronized void limitDestruction(Runnable expired) {
+    next = threads.trySchedule(expired, DESTROY_MILLIS);
   }
 
   synchronized void cancel() {

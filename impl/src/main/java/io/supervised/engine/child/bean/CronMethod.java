@@ -47,6 +47,11 @@ public record CronMethod(
     return expression.isEmpty() ? name() : name() + SEPARATOR + expression;
   }
 
+  /** The key of the time at which a tick last had to wait for its turn. No method has such a name. */
+  public String waitingKey() {
+    return name() + "#waiting";
+  }
+
   /** The name of the method in the key of a tick. */
   public static String nameIn(String tickKey) {
     int end = tickKey.indexOf(SEPARATOR);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param timers their methods with a fixed delay
  * @param crons their methods with a cron schedule
  * @param state the rules for the state that outlives their instances, if they have any
+ * @param timeLimits those of their background work
  */
 public record SupervisedBean(
     String name,
@@ -33,11 +34,38 @@ public record SupervisedBean(
     BeanPolicy policy,
     List<TimedMethod> timers,
     List<CronMethod> crons,
-    Optional<StateRules> state) {
+    Optional<StateRules> state,
+    TimeLimits timeLimits) {
 
   public SupervisedBean {
     timers = List.copyOf(timers);
     crons = List.copyOf(crons);
+  }
+
+  /** Creates a bean without time limits. */
+  public SupervisedBean(
+      String name,
+      Class<?> type,
+      int instances,
+      boolean everyNode,
+      boolean autoStart,
+      InstanceFactory factory,
+      BeanPolicy policy,
+      List<TimedMethod> timers,
+      List<CronMethod> crons,
+      Optional<StateRules> state) {
+    this(
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        timers,
+        crons,
+        state,
+        TimeLimits.NONE);
   }
 
   /** Creates a bean with the default policy. */
@@ -68,13 +96,33 @@ public record SupervisedBean(
 
   public SupervisedBean withInstances(int instances) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state);
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        timers,
+        crons,
+        state,
+        timeLimits);
   }
 
   /** The same bean under another policy. */
   public SupervisedBean withPolicy(BeanPolicy other) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, other, timers, crons, state);
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        other,
+        timers,
+        crons,
+        state,
+        timeLimits);
   }
 
   /** The same bean with other cron methods. */
@@ -85,7 +133,22 @@ public record SupervisedBean(
   /** The same bean with other schedules. */
   public SupervisedBean withSchedules(List<TimedMethod> timers, List<CronMethod> crons) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state);
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        timers,
+        crons,
+        state,
+        timeLimits);
+  }
+
+  public SupervisedBean withTimeLimits(TimeLimits other) {
+    return new SupervisedBean(
+        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state, other);
   }
 
   public boolean isScheduled(Method method) {
@@ -98,13 +161,33 @@ public record SupervisedBean(
   public SupervisedBean withState(StateRules other) {
     Optional<StateRules> rules = Optional.of(other);
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, rules);
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        timers,
+        crons,
+        rules,
+        timeLimits);
   }
 
   /** The same bean with another instance factory. */
   public SupervisedBean withFactory(InstanceFactory other) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, other, policy, timers, crons, state);
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        other,
+        policy,
+        timers,
+        crons,
+        state,
+        timeLimits);
   }
 
   /**

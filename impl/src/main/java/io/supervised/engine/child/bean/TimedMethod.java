@@ -8,15 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A method that runs with a fixed delay. */
-public record TimedMethod(Method method, Duration period) {
+public record TimedMethod(Method method, Duration period, Duration initialDelay) {
+
+  /** Creates one whose first run follows one period. */
+  public TimedMethod(Method method, Duration period) {
+    this(method, period, period);
+  }
 
   /** The methods of a bean whose {@link Every} has a literal period, made accessible. */
   public static List<TimedMethod> of(Class<?> bean) {
     List<TimedMethod> timed = new ArrayList<>();
     for (Method method : AnnotatedMethods.of(bean, Every.class)) {
       method.setAccessible(true);
-      TimerRules.parsePeriod(method.getAnnotation(Every.class).value())
-          .ifPresent(period -> timed.add(new TimedMethod(method, period)));
+      Every every = method.getAnnotation(Every.class);
+      TimerRules.parsePeriod(every.value())
+          .ifPresent(period -> timed.add(new TimedMethod(
+              method, period, TimerRules.parseDelay(every.initialDelay()).orElse(period))));
     }
     return List.copyOf(timed);
   }

@@ -18,6 +18,9 @@ public final class TimerRules {
   /** The valid periods, for messages. */
   public static final String PERIOD_FORM = "a duration from 1ms to 365d, such as 10s or PT10S";
 
+  /** The valid initial delays, for messages. */
+  public static final String DELAY_FORM = "a duration from 0s to 365d, such as 0s or PT10S";
+
   private static final Duration MIN_PERIOD = Duration.ofMillis(1);
   private static final Duration MAX_DURATION = Duration.ofDays(365);
 
@@ -38,6 +41,11 @@ public final class TimerRules {
       if (!hasPlaceholder(period) && !isOff(period) && parsePeriod(period).isEmpty()) {
         definitionErrors.add(name + " has @Every(\"" + period + "\"), which is not " + PERIOD_FORM);
       }
+      String delay = method.getAnnotation(Every.class).initialDelay();
+      if (!delay.isEmpty() && !hasPlaceholder(delay) && parseDelay(delay).isEmpty()) {
+        definitionErrors.add(
+            name + " has the initialDelay \"" + delay + "\", which is not " + DELAY_FORM);
+      }
     }
     return definitionErrors;
   }
@@ -55,6 +63,11 @@ public final class TimerRules {
   /** Empty unless the text is a valid period. */
   public static Optional<Duration> parsePeriod(String text) {
     return Durations.tryParse(text).filter(TimerRules::isPeriod);
+  }
+
+  /** Empty unless the text is a valid initial delay. */
+  public static Optional<Duration> parseDelay(String text) {
+    return Durations.tryParse(text).filter(delay -> delay.isZero() || isPeriod(delay));
   }
 
   private static boolean isPeriod(Duration period) {

@@ -500,6 +500,25 @@ public final class StateKeeper {
         : CompletableFuture.completedStage(false);
   }
 
+  /**
+   * Takes a checkpoint in the child's turn, and replicates it if the durability or the caller asks for that. Throws what the snapshot
+   * throws.
+   */
+  public CompletableFuture<WriteOutcome> commitBetweenCalls(boolean replicate) throws Exception {
+    markUsed();
+    try {
+      if (!takeCheckpoint()) {
+        return WriteOutcome.ACTIVATION_ENDED.completed();
+      }
+    } catch (Exception | Error failed) {
+      report(failed);
+      throw failed;
+    }
+    return replicate || rules.replicatesEachCall()
+        ? replication.write()
+        : WriteOutcome.NOT_NEEDED.completed();
+  }
+
   public @Nullable Object copyOf(@Nullable Object result) {
     return codec.isolate(result, "result");
   }

@@ -13,6 +13,7 @@ import io.supervised.engine.child.ledger.ReceiptArchive;
 import io.supervised.engine.child.ledger.ReceiptKind;
 import io.supervised.engine.child.ledger.RecentReceipts;
 import io.supervised.engine.child.ledger.StoredOutcomes;
+import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -120,10 +121,19 @@ public final class ChildReceipts {
   }
 
   /**
-   * A handler can fail after its transaction has committed the receipt. The sender must not take that for a rejection.
+   * The sender must not take a failure for a rejection if the stop of this child has caused it, or if the handler has failed after its
+   * transaction has committed the receipt.
    */
   private Throwable forSender(CallIdentity.Sequenced message, Throwable thrown) {
-    return keeper.ledger().get().hasRecentlyApplied(message.id()) && !node.isUnconfirmed(thrown)
+    if (node.isUnconfirmed(thrown)) {
+      return thrown;
+    } else if (!child.workEnd().isFailure()) {
+      child
+          .stopReason()
+          .ifPresent(why -> WorkLog.LOG.cutShort(name(), why, "the handler of a reliable message"));
+      return context.unconfirmed(WorkLog.LOG.messageCutShort(name(), thrown));
+    }
+    return keeper.ledger().get().hasRecentlyApplied(message.id())
         ? LedgerLog.LOG.mayBeApplied(thrown)
         : thrown;
   }

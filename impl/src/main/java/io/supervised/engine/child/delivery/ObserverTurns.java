@@ -2,9 +2,11 @@ package io.supervised.engine.child.delivery;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.ledger.MessageId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,7 @@ public final class ObserverTurns {
   private volatile Function<String, CompletionStage<Boolean>> otherNodes =
       child -> CompletableFuture.completedStage(false);
 
+  private final Set<InterruptibleTask> running = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /** Sets the question whether another member may be running an observer for a name. Its stage must not fail. Called before any child starts. */
@@ -45,6 +48,21 @@ public final class ObserverTurns {
   /** The names for which {@link #isObserving} holds. */
   public Stream<String> observed() {
     return last.keySet().stream();
+  }
+
+  /** Runs a notification on this thread, where {@link #interrupt} can reach it. */
+  void runInterruptibly(InterruptibleTask notification) {
+    running.add(notification);
+    try {
+      notification.run();
+    } finally {
+      running.remove(notification);
+    }
+  }
+
+  /** Interrupts the running observers, because the other nodes wait for them only while this one is a member. */
+  public void interrupt() {
+    running.forEach(InterruptibleTask::interrupt);
   }
 
   /** Whether the node is leaving, so that its children leave their events to their next activations. */

@@ -123,7 +123,7 @@ final class OutboxRelay {
   }
 
   private boolean continues() {
-    return child.isRunning() && !node.observerTurns().isClosed();
+    return child.isRunning() && !child.hasLostLease() && !node.observerTurns().isClosed();
   }
 
   /** An event that is no longer wanted when its turn comes fails: the next activation has it too, and may have delivered later ones. */
@@ -141,7 +141,12 @@ final class OutboxRelay {
     ObserverTurns turns = node.observerTurns();
     CompletableFuture<Void> outcome = new CompletableFuture<>();
     Executor slots = node.threads.background().executor(node.laneOf(child.bean()));
-    Runnable turn = () -> turns.take(name, message.id(), notification, slots, outcome);
+    Runnable turn = () -> turns.take(
+        name,
+        message.id(),
+        () -> turns.runInterruptibly(node.threads.interruptible(notification)),
+        slots,
+        outcome);
     if (mayOverlap) {
       turns.afterOtherNodes(name, wanted, node.threads, () -> {
         mayOverlap = !wanted.getAsBoolean();

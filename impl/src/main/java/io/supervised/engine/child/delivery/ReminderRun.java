@@ -9,6 +9,7 @@ import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
 import io.supervised.engine.child.unit.UnitConflictException;
@@ -17,6 +18,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +27,25 @@ import org.jspecify.annotations.Nullable;
  * that method removes the entry, or advances a periodic reminder.
  *
  * @param done gets whether a method has run, successfully or not
+ * @param attempt the entry whose method has begun, until its failure is recorded
  */
 record ReminderRun(
     HostedChild child,
     DeliveryContext context,
     ChildLedger ledger,
     NodeDeliveries node,
-    Consumer<Boolean> done)
+    Consumer<Boolean> done,
+    AtomicReference<@Nullable PendingMessage> attempt)
     implements Delivery {
+
+  ReminderRun(
+      HostedChild child,
+      DeliveryContext context,
+      ChildLedger ledger,
+      NodeDeliveries node,
+      Consumer<Boolean> done) {
+    this(child, context, ledger, node, done, new AtomicReference<>());
+  }
 
   @Override
   public void refuse(Refusal reason) {
@@ -60,7 +73,15 @@ record ReminderRun(
     }
   }
 
+  @Override
+  public void abandon(@Nullable Throwable overrun) {
+    if (overrun != null) {
+      ended(overrun);
+    }
+  }
+
   private void fire(PendingMessage entry) {
+    attempt.set(entry);
     try {
       node.attemptStarted(child.bean(), entry);
       Object result = invoke(entry);
@@ -68,14 +89,14 @@ record ReminderRun(
         var unused =
             committed.whenComplete((value, unconfirmed) -> done.accept(unconfirmed == null));
       } else if (result instanceof CompletionStage<?> stage) { // completes within the turn
-        var unused = stage.whenComplete((value, failure) -> ended(entry, failure));
+        var unused = stage.whenComplete((value, failure) -> ended(failure));
       } else {
         done.accept(true);
       }
     } catch (InvocationTargetException thrown) {
-      ended(entry, thrown.getTargetException());
+      ended(thrown.getTargetException());
     } catch (IllegalAccessException | RuntimeException | Error failed) {
-      ended(entry, failed);
+      ended(failed);
     }
   }
 
@@ -105,8 +126,18 @@ record ReminderRun(
     }
   }
 
-  private void ended(PendingMessage entry, @Nullable Throwable failure) {
-    if (failure == null
+  private void ended(@Nullable Throwable failure) {
+    PendingMessage entry = attempt.getAndSet(null);
+    if (entry == null) {
+      return; // it was abandoned
+    } else if (failure != null && !child.workEnd().isFailure()) {
+      child
+          .stopReason()
+          .ifPresent(why -> WorkLog.LOG.cutShort(
+              child.plan().name(), why, "the delivery of '" + entry.label() + "'"));
+      done.accept(false);
+      return;
+    } else if (failure == null
         || node.isUnconfirmed(failure)
         || failure instanceof UnitConflictException
         || (failure instanceof OtherReleaseException other && other.isMoving())) {

@@ -11,6 +11,7 @@ import io.supervised.QuorumLostException;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
+import io.supervised.TimeLimitExceededException;
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.text.Durations;
@@ -115,6 +116,7 @@ public record DeliveryRules(
    */
   public static boolean isRejection(Throwable failure) {
     return failure instanceof ChildFailedException
+        || failure instanceof TimeLimitExceededException
         || (!(failure instanceof SupervisedException)
             && FailureReason.of(failure) == FailureReason.APPLICATION);
   }

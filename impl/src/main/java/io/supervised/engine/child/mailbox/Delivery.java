@@ -142,6 +142,13 @@ public interface Delivery {
     return false;
   }
 
+  /**
+   * Reports, on another thread, that the activation ends while it still runs. May block.
+   *
+   * @param overrun its failure, if it has caused that end by exceeding a time limit
+   */
+  default void abandon(@Nullable Throwable overrun) {}
+
   /** Performs the call on a thread for user code, while only concurrent calls of the child may be running. Does not throw. */
   void perform(Instance instance);
 

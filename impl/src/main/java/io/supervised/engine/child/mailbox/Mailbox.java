@@ -376,12 +376,17 @@ public final class Mailbox {
 
   /** Gives the caller the turn if the mailbox is idle; it must {@link #leave} afterwards. */
   public synchronized boolean enter() {
-    if (closed || busy || isHeld() || reservation != null || loan != null) {
+    if (!isFree()) {
       return false;
     }
     busy = true;
     readWindow = UNCOUNTED;
     return true;
+  }
+
+  /** Whether a new call would get the turn at once. */
+  public synchronized boolean isFree() {
+    return !(closed || busy || isHeld() || reservation != null || loan != null);
   }
 
   /** As {@link #enter}, for a step that {@linkplain Delivery#settlesUnit settles a unit}. */

@@ -48,6 +48,11 @@ public final class RunningCalls {
       return awaitedMethod;
     }
 
+    /** Whether it has the turn of its child. */
+    public boolean isExclusive() {
+      return delivery == null || !concurrent;
+    }
+
     public long nanos() {
       return System.nanoTime() - since;
     }
@@ -93,6 +98,11 @@ public final class RunningCalls {
         .filter(call -> call.thread == Thread.currentThread())
         .flatMap(call -> Stream.ofNullable(call.delivery))
         .findFirst();
+  }
+
+  /** The delivery that has the turn and occupies a thread, if any. */
+  public Optional<Delivery> exclusive() {
+    return Optional.ofNullable(exclusiveCall).map(call -> call.delivery);
   }
 
   private Running add(Running call) {
@@ -168,5 +178,14 @@ public final class RunningCalls {
   /** Interrupts the calls that do not run on their caller's thread. */
   public void interrupt() {
     forEach(Running::interrupt);
+  }
+
+  /** Interrupts the calls for which no caller waits. */
+  public void interruptBackground() {
+    forEach(call -> {
+      if (call.delivery != null && call.delivery.background() != null) {
+        call.interrupt();
+      }
+    });
   }
 }

@@ -54,10 +54,12 @@ public final class ChildTimers {
   public void begin(Instant deployed) {
     Map<String, TimerEntry> byName = new HashMap<>();
     for (TimedMethod each : child.bean().timers()) {
+      String name = each.method().getName();
+      long first = jobs.clock.nanoTime() + each.initialDelay().toNanos();
       byName.put(
-          each.method().getName(),
+          name,
           new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN)
-              .scheduleAfter(each.period()));
+              .scheduleAt(child.plan().schedule().due().getOrDefault(name, first)));
     }
     periodic = Map.copyOf(byName);
     cronTimers =
@@ -72,6 +74,21 @@ public final class ChildTimers {
   /** When an {@code @Every} method is due; empty while it runs or waits for its turn. */
   Optional<Instant> nextRun(String method) {
     return Optional.ofNullable(periodic.get(method)).flatMap(TimerEntry::dueAt);
+  }
+
+  /** When each {@code @Every} method is due, by {@link TimerClock#nanoTime}. A run remains due until it has succeeded or failed. */
+  public Map<String, Long> dueTimes() {
+    return periodic.isEmpty()
+        ? Map.of()
+        : periodic.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().dueNanos()));
+  }
+
+  /** Whether a run of an {@code @Every} or {@code @Cron} method fell due at least that long ago, and has not ended. */
+  public boolean hasRunOverdueBy(Duration time) {
+    return periodic.values().stream()
+            .anyMatch(timer -> timer.remaining().compareTo(time.negated()) <= 0)
+        || cronTimers.stream().anyMatch(timer -> timer.isOverdueBy(time));
   }
 
   public Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
@@ -256,18 +273,30 @@ public final class ChildTimers {
       return source != Source.ENGINE;
     }
 
-    private synchronized TimerEntry scheduleAfter(Duration delay) {
+    private TimerEntry scheduleAfter(Duration delay) {
+      return scheduleAt(jobs.clock.nanoTime() + (delay.isNegative() ? 0 : delay.toNanos()));
+    }
+
+    /** Also sets the due time of a cancelled entry, which the next activation may inherit. */
+    private synchronized TimerEntry scheduleAt(long nanos) {
+      dueNanos = nanos;
+      enqueueAfter(remaining().plusNanos(999_999).toMillis());
+      return this;
+    }
+
+    private synchronized void enqueueAfter(long millis) {
       if (!cancelled) {
         add(this); // first: end() sets its flag and then reads this set
-        long millis = Math.max(0, delay.toMillis());
-        dueNanos = jobs.clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         waiting = true;
-        begin(millis);
+        begin(Math.max(0, millis));
       }
       if (stopped) {
         cancel();
       }
-      return this;
+    }
+
+    private synchronized long dueNanos() {
+      return dueNanos;
     }
 
     private void begin(long millis) {
@@ -335,17 +364,33 @@ public final class ChildTimers {
       if (isCancelled()) {
         return;
       }
-      runner().execute(work, instance);
+      boolean isOver = runner().execute(work, instance);
       if (period == null) {
         remove(this);
-      } else {
+      } else if (isOver) {
         scheduleAfter(period);
+      } else {
+        enqueueAfter(Backoff.BUSY.millis());
       }
     }
 
     @Override
+    public void abandon(@Nullable Throwable overrun) {
+      if (overrun != null && period != null) {
+        scheduleAfter(period);
+      }
+    }
+
+    /** A periodic run is skipped, unless it has only met the stop of its child or precedes the creation of its entity. */
+    @Override
     public void refuse(Refusal reason) {
-      scheduleAfter(period == null ? Duration.ofMillis(Backoff.BUSY.millis()) : period);
+      if (period == null) {
+        scheduleAfter(Duration.ofMillis(Backoff.BUSY.millis()));
+      } else if (child.stopReason().isPresent() || reason == Refusal.NO_SUCH_CHILD) {
+        enqueueAfter(Backoff.BUSY.millis());
+      } else {
+        scheduleAfter(period);
+      }
     }
   }
 }

@@ -11,6 +11,7 @@ import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.child.mailbox.Refusal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -30,6 +31,9 @@ final class CronTimer implements Delivery {
   private @Nullable ScheduledFuture<?> next;
   private boolean stopped;
 
+  /** The tick for which it waits, until the run of that tick has ended. */
+  private @Nullable Instant nextTick;
+
   CronTimer(CronMethod method, ScheduledWorkRunner runner) {
     this.method = method;
     this.child = runner.child();
@@ -44,15 +48,33 @@ final class CronTimer implements Delivery {
   }
 
   private Instant firstMissable(Instant now, Instant deployed) {
-    Instant last = method.lastTick(child.plan().ticks().get(), deployed).orElse(null);
+    Map<String, Instant> ticks = child.plan().ticks().get();
+    Instant last = method.lastTick(ticks, deployed).orElse(null);
     if (last == null) {
       var unused = child.recordTick(method.tickKey(), now); // from here on ticks can be missed
       return now;
     }
-    return method.missed() == Missed.RUN_ONCE || last.isAfter(now) ? last : now;
+    Instant waited = ticks.getOrDefault(method.waitingKey(), last);
+    boolean isOwed = method.missed() == Missed.RUN_ONCE
+        || (waited.isAfter(last) && CronMethod.isPlausibleTick(waited, now));
+    return isOwed || last.isAfter(now) ? last : now;
+  }
+
+  /** Records that a tick has fallen due while the child was running, so that the next activation does not drop it as missed. */
+  private void recordWaitingTick() {
+    if (method.missed() == Missed.SKIP && isDue()) {
+      var unused = child.recordTick(method.waitingKey(), clock.instant());
+    }
+  }
+
+  /** Whether a tick fell due at least that long ago, and its run has not ended. */
+  synchronized boolean isOverdueBy(Duration time) {
+    Instant tick = nextTick;
+    return tick != null && !tick.plus(time).isAfter(clock.instant());
   }
 
   synchronized void end() {
+    runOrRetry(this::recordWaitingTick);
     stopped = true;
     if (next != null) {
       next.cancel(false);
@@ -90,10 +112,11 @@ final class CronTimer implements Delivery {
   }
 
   private synchronized void waitForNext() {
-    method.schedule().next(lastTick()).ifPresent(time -> {
-      Duration wait = Duration.between(clock.instant(), time);
+    nextTick = method.schedule().next(lastTick()).orElse(null);
+    if (nextTick != null) {
+      Duration wait = Duration.between(clock.instant(), nextTick);
       scheduleAfter(wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT);
-    });
+    }
   }
 
   private synchronized void scheduleAfter(Duration wait) {
@@ -108,6 +131,9 @@ final class CronTimer implements Delivery {
   private void checkDue() {
     runOrRetry(() -> {
       if (isDue()) {
+        if (!child.isTurnFree()) { // otherwise the write that precedes the run is the only one
+          recordWaitingTick();
+        }
         child.enqueue(this);
       } else {
         waitForNext();
@@ -133,6 +159,11 @@ final class CronTimer implements Delivery {
   @Override
   public Background background() {
     return Background.TIMER;
+  }
+
+  @Override
+  public void markSetAside() {
+    runOrRetry(this::recordWaitingTick);
   }
 
   @Override

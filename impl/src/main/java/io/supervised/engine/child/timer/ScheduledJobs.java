@@ -122,9 +122,14 @@ public final class ScheduledJobs {
       } finally {
         JobRun run =
             new JobRun(started, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun), failure);
-        remember(job, run);
+        boolean counts = failure.isEmpty() || child.workEnd().isFailure(); // a stop is no result
+        if (counts) {
+          remember(job, run);
+        }
         running.remove(job);
-        replicate(child, method, run);
+        if (counts) {
+          replicate(child, method, run);
+        }
         listener.accept(run);
       }
     };

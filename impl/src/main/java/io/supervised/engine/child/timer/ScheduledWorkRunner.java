@@ -5,6 +5,7 @@ import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.CallChains;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -25,7 +26,14 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
         work.runOn(instance);
         jobs.problems.runSucceeded(child.plan(), method);
       } catch (InvocationTargetException | RuntimeException | Error thrown) {
-        jobs.problems.runFailed(child.plan(), method, thrown);
+        if (child.workEnd().isFailure()) {
+          jobs.problems.runFailed(child.plan(), method, thrown);
+        } else {
+          child
+              .stopReason()
+              .ifPresent(why ->
+                  WorkLog.LOG.cutShort(child.plan().name(), why, "a run of " + method + "()"));
+        }
         throw thrown;
       }
     };
@@ -44,13 +52,15 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     };
   }
 
-  void execute(Work work, Instance instance) {
+  /** Returns false if the stop of the child has cut the run short, so that it remains due. */
+  boolean execute(Work work, Instance instance) {
     if (child.isTerminating()) {
-      return;
+      return true;
     }
     CallChains.Link before = jobs.chains.enter(List.of(), child.plan().name());
     try {
       work.runOn(instance);
+      return true;
     } catch (InvocationTargetException thrown) {
       logFailure(thrown.getTargetException());
     } catch (IllegalAccessException | RuntimeException | Error thrown) {
@@ -58,6 +68,7 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     } finally {
       jobs.chains.leave(before);
     }
+    return child.workEnd().isFailure();
   }
 
   /** Logs a failure unless the child is inactive: a crash is logged when the activation ends. */

@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.activation.ActivationOutcome;
@@ -62,6 +63,9 @@ public final class HostedSegment implements SegmentChildren {
   private @Nullable Token openToken;
   private boolean again;
 
+  /** Whether it closes, and waits for the running calls of its children. */
+  private boolean drainsCalls;
+
   HostedSegment(
       int number,
       Token grant,
@@ -115,6 +119,7 @@ public final class HostedSegment implements SegmentChildren {
   void open(Token token) {
     assert threads.isCurrent();
     closing.reopen();
+    drainsCalls = false;
     again = openToken != null;
     openToken = token;
     supervisor.open();
@@ -169,6 +174,7 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   private void stopAfter(CallDrain calls) {
+    drainsCalls = true;
     if (closing.preReplication.isHurried() || !mayRunFor(IdleSegmentWaiter.POLL_MILLIS)) {
       supervisor.close();
     } else if (!calls.tryStop(running(), supervisor::close)) {
@@ -215,6 +221,9 @@ public final class HostedSegment implements SegmentChildren {
           shared.plan.childPlan(request, number, states.writerFor(request)),
           token,
           environment.self());
+      if (drainsCalls) { // or it would begin its overdue work, only to be stopped
+        children.find(child, token).ifPresent(LiveChild::hold);
+      }
     } catch (RuntimeException | Error failed) {
       // out of threads: one child must not block the others
       SegmentLog.LOG.notStarted(child, failed);
@@ -247,9 +256,9 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
-  public void stop(String child, Token token) {
+  public void stop(String child, Token token, StopReason reason) {
     assert threads.isCurrent();
-    children.stop(child, token);
+    children.stop(child, token, reason);
   }
 
   private Optional<EntityLife> life(String child, Token token) {

@@ -168,16 +168,24 @@ public final class SegmentHost implements AutoCloseable {
     segments.onHosted(number, segment -> segment.closing.preReplication.hurry());
   }
 
-  /** Called when the lease is about to expire, before the children are stopped. */
+  /** Called when the lease is about to expire, before the segments close. */
   public void onLeaseExpiring() {
-    shared.threads.execute(
-        () -> segments.values().forEach(segment -> segment.closing.onLeaseExpiring()));
+    shared.threads.execute(() -> {
+      shared.children.onLeaseExpiring(shared.state.get().graceAfterLapse());
+      failWaiters();
+    });
+  }
+
+  private void failWaiters() {
+    segments.values().forEach(segment -> segment.closing.onLeaseExpiring());
   }
 
   /** Called when the node has quorum again. */
   public void onQuorumRegained() {
-    shared.threads.execute(
-        () -> segments.values().forEach(segment -> segment.closing.releaseIfWritten()));
+    shared.threads.execute(() -> {
+      shared.children.onLeaseRegained();
+      segments.values().forEach(segment -> segment.closing.releaseIfWritten());
+    });
   }
 
   /** Visits the active children of a segment. */
@@ -398,7 +406,7 @@ public final class SegmentHost implements AutoCloseable {
   /** Fails the callers that wait for replication, and accepts no further tasks. */
   @Override
   public void close() {
-    onLeaseExpiring();
+    shared.threads.execute(this::failWaiters);
     shared.threads.close();
   }
 }

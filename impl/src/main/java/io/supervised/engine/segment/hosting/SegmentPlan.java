@@ -95,7 +95,8 @@ public record SegmentPlan(
         (OperationIds.isExplicitCreation(request.startId()) || request.succession() != null)
             && bean.entity().isPresent(),
         request.usedUntil(),
-        request.replacedAt());
+        request.replacedAt(),
+        request.schedule());
   }
 
   List<DeclaredChild> declaredIn(int segment) {

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ClusterNode;
 import io.supervised.Concurrent;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
@@ -141,7 +143,8 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
         () -> ticks,
         false,
         Long.MAX_VALUE,
-        -1);
+        -1,
+        KeptSchedule.NONE);
   }
 
   /** The codec for the states of a bean's children, limited to 10,000 bytes. */
@@ -213,7 +216,7 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
   }
 
   void stop(Token token) {
-    host.stop("child", token);
+    host.stop("child", token, StopReason.RESTART);
   }
 
   /** Creates a thread. That of a work loop fails to start while {@code failLoopThreads} is set. */

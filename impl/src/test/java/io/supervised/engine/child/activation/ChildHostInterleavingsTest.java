@@ -3,8 +3,10 @@ package io.supervised.engine.child.activation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.supervised.ClusterNode;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
 import java.time.Clock;
@@ -71,7 +73,7 @@ class ChildHostInterleavingsTest {
 
     @Operation(runOnce = true)
     public void end() {
-      host.stop("child", token(1));
+      host.stop("child", token(1), StopReason.RESTART);
     }
 
     @Operation(runOnce = true)
@@ -104,7 +106,19 @@ class ChildHostInterleavingsTest {
 
     private static ChildPlan plan(Duration stopTimeout) {
       return new ChildPlan(
-          "child", "", 0, BEAN, 0, List::of, stopTimeout, null, Map::of, false, Long.MAX_VALUE, -1);
+          "child",
+          "",
+          0,
+          BEAN,
+          0,
+          List::of,
+          stopTimeout,
+          null,
+          Map::of,
+          false,
+          Long.MAX_VALUE,
+          -1,
+          KeptSchedule.NONE);
     }
 
     private static Token token(long grant) {

@@ -44,7 +44,7 @@ class FailingChildTest {
       fixture.start();
       fixture.running();
       fixture.stop();
-      fixture.awaitEvents("started", "ended as asked");
+      fixture.awaitEvents("started", "destroyed", "ended as asked");
     }
   }
 

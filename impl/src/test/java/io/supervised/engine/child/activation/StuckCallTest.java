@@ -93,7 +93,7 @@ class StuckCallTest {
     try (ChildFixture fixture = ChildFixture.of(Uninterruptible.class, Uninterruptible::new)) {
       startBlockedCall(fixture);
       fixture.checkStuckCalls(new StuckCallLimits(NEVER, AT_ONCE));
-      fixture.awaitEvents("started", "begun", "crashed");
+      fixture.awaitEvents("started", "begun", "destroyed", "crashed");
     }
   }
 

@@ -1,9 +1,11 @@
 package io.supervised.engine.feature.unit;
 
 import io.supervised.ClusterNode;
+import io.supervised.StopReason;
 import io.supervised.Token;
 import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.ChildPlan;
+import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.activation.ActivationOutcome;
 import io.supervised.engine.child.activation.LiveChild;
@@ -187,13 +189,14 @@ final class SimulatedEntity {
               Map::of,
               true,
               Long.MAX_VALUE,
-              -1),
+              -1,
+              KeptSchedule.NONE),
           token,
           NODE);
     }
 
     private void stop() {
-      node.host.stop(name, token);
+      node.host.stop(name, token, StopReason.RESTART);
     }
 
     private void kill() {

@@ -1,0 +1,78 @@
+package io.supervised.engine.child.activation;
+
+import io.supervised.Run;
+import io.supervised.engine.base.retry.Backoff;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.InterruptibleTask;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/** Starts and runs the {@link Run} method of an activation. */
+record WorkLoop(LiveChild child, ChildHost host, LogContext log, Instance instance, Method method) {
+
+  /**
+   * Starts the loop of an active child. A loop that crashes at once would never let a timer or reminder complete. It therefore waits, for
+   * the stop timeout at most, for the work that was due throughout an activation which it has crashed.
+   */
+  void start() {
+    OptionalLong crashed = child.plan().schedule().crashedLoopStart();
+    if (crashed.isEmpty()) {
+      startNow();
+    } else {
+      startAfterWorkDueAt(crashed.getAsLong(), System.nanoTime());
+    }
+  }
+
+  private void startAfterWorkDueAt(long time, long waitingSince) {
+    if (child.isRunning()
+        && System.nanoTime() - waitingSince < child.plan().stopTimeout().toNanos()
+        && hasWorkOverdueBy(Duration.ofNanos(host.timerClock().nanoTime() - time))) {
+      var unused = host.threads()
+          .trySchedule(() -> startAfterWorkDueAt(time, waitingSince), Backoff.BUSY.millis());
+    } else {
+      startNow();
+    }
+  }
+
+  private boolean hasWorkOverdueBy(Duration time) {
+    StateKeeper keeper = child.keeper();
+    long limit = child.now().minus(time).toEpochMilli();
+    return child.timers().hasRunOverdueBy(time)
+        || (keeper != null
+            && keeper
+                .ledger()
+                .read(keeper.checkpoint())
+                .nextLocal()
+                .filter(due -> due.nextAttempt() <= limit)
+                .isPresent());
+  }
+
+  private void startNow() {
+    InterruptibleTask loop = host.threads().interruptible(this::run);
+    try {
+      child
+          .end()
+          .startLoop(
+              loop, () -> host.threads().executeLoop("run-" + child.plan().name(), loop));
+    } catch (OutOfMemoryError noThread) {
+      child.end().noThreadForLoop(noThread);
+    }
+  }
+
+  private void run() {
+    LogContext logged = log.enter();
+    Throwable thrown = null;
+    try {
+      instance.invoke(method, new Object[0]);
+    } catch (InvocationTargetException failed) {
+      thrown = failed.getTargetException();
+    } catch (Throwable unusable) {
+      thrown = unusable;
+    }
+    child.end().loopEnded(thrown);
+    LogContext.leave(logged);
+  }
+}
