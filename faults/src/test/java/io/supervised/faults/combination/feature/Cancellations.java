@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** A run is cancelled at a random step. Its clean-up runs once, and then each finished step is undone once, in reverse order. */
+/** A run is cancelled at a random step. Its {@code finally} block runs, each finished step is undone in reverse order, and its clean-up runs, each once. */
 public final class Cancellations implements Feature {
 
   private static final int LEGS = 3;
@@ -57,6 +57,7 @@ public final class Cancellations implements Feature {
 
     @Override
     protected String run(Steps steps, String id) {
+      steps.onEnd(() -> record(steps, "archive"));
       try {
         for (int leg = 0; leg < LEGS; leg++) {
           String undo = "undo" + leg;
@@ -124,6 +125,7 @@ public final class Cancellations implements Feature {
         expected.addFirst("book" + leg);
         expected.addLast("undo" + leg);
       }
+      expected.addLast("archive");
       assertThat(entries).as("the steps of journey/" + id).containsExactlyElementsOf(expected);
     }
   }

@@ -10,6 +10,7 @@ import io.supervised.faults.combination.bank.Transfer;
 import io.supervised.faults.combination.run.Audit;
 import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
+import io.supervised.workflow.History;
 import io.supervised.workflow.Signal;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
@@ -23,8 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A workflow makes a transfer: in a step after a signal, or in its compensation after a failure or a cancellation. */
+/** A workflow makes a transfer: in a step after a signal, or in its compensation after a failure or a cancellation. A clean-up follows each outcome. */
 public final class WorkflowRuns implements Feature {
+  private static final String CLEAN_UP = "settle";
   private static final Signal<Boolean> CLEARED = new Signal<>("cleared", Boolean.class);
 
   @SupervisedEntity(passivateAfter = "1s")
@@ -35,6 +37,7 @@ public final class WorkflowRuns implements Feature {
 
     @Override
     protected String run(Steps steps, Transfer transfer) {
+      steps.onEnd(() -> steps.sleep(CLEAN_UP, Duration.ofMillis(5)));
       steps.onFailure(() -> steps.unit("compensate", () -> bank.book(transfer)));
       String reference = steps.call("announce", key -> key);
       steps.sleep("pause", Duration.ofMillis(5));
@@ -86,6 +89,17 @@ public final class WorkflowRuns implements Feature {
             .ids())
         .as("stuck runs")
         .isEmpty();
+    Workflows workflows = audit.bank().bean(Workflows.class);
+    for (String id : workflows.query(Remittance.class).ids().toList()) {
+      History history = workflows.of(Remittance.class, id).history().orElseThrow();
+      if (history.status().isFinal()) {
+        assertThat(history.operations())
+            .as("the operations of remittance/" + id)
+            .last()
+            .extracting(History.Entry::name, History.Entry::state)
+            .containsExactly(CLEAN_UP, History.State.DONE);
+      }
+    }
   }
 
   @Override
