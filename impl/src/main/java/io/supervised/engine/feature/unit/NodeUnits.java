@@ -59,6 +59,7 @@ public final class NodeUnits {
   private final LongAdder aborts = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
   private final Contention contention = new Contention();
+  private final CostlyLookups costlyLookups = new CostlyLookups();
   private final Transport transport;
   private final EntityRecords records;
   private final ClaimCluster claims;
@@ -86,6 +87,10 @@ public final class NodeUnits {
 
   Contention contention() {
     return contention;
+  }
+
+  CostlyLookups costlyLookups() {
+    return costlyLookups;
   }
 
   EntityRecords records() {

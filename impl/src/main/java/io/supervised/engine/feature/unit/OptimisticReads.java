@@ -1,50 +1,109 @@
 package io.supervised.engine.feature.unit;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.child.entity.Observation;
 import io.supervised.engine.child.ledger.JoinedCall;
 import io.supervised.engine.child.unit.UnitConflictException;
+import io.supervised.engine.feature.unit.CostlyLookups.Lookups;
+import io.supervised.engine.feature.unit.CostlyLookups.Turn;
 import io.supervised.engine.feature.unit.Footprint.Kind;
 import io.supervised.engine.feature.unit.Footprint.Note;
+import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the lookups of one unit without locks, and checks the answers when its method has ended. After failed checks,
- * it leaves the lookups of later attempts to locks, so that the unit finishes. Used by one thread at a time.
+ * it leaves the lookups of later attempts to locks, so that the unit finishes. A method that is too slow for a second
+ * attempt locks in the first one of its {@linkplain CostlyLookups next units}. Used by one thread at a time.
  */
 final class OptimisticReads {
 
   /** One change of a popular entity fails all its readers once, and must not make them take turns. */
   private static final int FAILURES_BEFORE_LOCKS = 2;
 
+  // These are shares of the unit's time.
+
+  /** After this, the unit lacks the time for another failed check. */
+  private static final double LATE = 0.25;
+
+  /** Two attempts of this length leave little time to wait for a lock. */
+  private static final double COSTLY = 0.4;
+
+  /** A unit that has not got its first lock by then takes its chance without it, while that still fits. */
+  private static final double PATIENCE = 0.1;
+
   private final NodeUnits node;
 
-  /** Whether the unit lacks the time for another failed check. */
-  private final BooleanSupplier isLate;
+  /** The share of its time that the unit has used. */
+  private final DoubleSupplier used;
 
   /** The entities that have failed a check, and that the unit locks later anyway. */
   private final Set<String> contested = new HashSet<>();
 
+  /** The entities that the method itself has looked up, unlike its participants. */
+  private final Set<String> own = new HashSet<>();
+
+  private final Set<Turn> turns = new HashSet<>();
+  private boolean beginsUnit;
+  private @Nullable Method method;
+  private double usedBeforeAttempt;
+  private boolean mayLockFirst;
   private int failures;
   private boolean locksAll;
 
   /** For the method that begins a unit. */
-  OptimisticReads(NodeUnits node, BooleanSupplier isLate) {
+  OptimisticReads(NodeUnits node, DoubleSupplier used) {
     this.node = node;
-    this.isLate = isLate;
+    this.used = used;
+    this.beginsUnit = true;
   }
 
   /** For a participant. */
   OptimisticReads(NodeUnits node, JoinedCall call) {
-    this(node, () -> false);
+    this(node, () -> 0);
+    this.beginsUnit = false;
     this.locksAll = call.locksLookups();
   }
 
-  boolean locksAll() {
-    return locksAll;
+  void methodBegins(Method running) {
+    method = running;
+    usedBeforeAttempt = used.getAsDouble();
+    mayLockFirst = beginsUnit && usedBeforeAttempt < PATIENCE;
+  }
+
+  void methodEnded(boolean returned) {
+    mayLockFirst = false;
+    for (Turn turn : turns) {
+      node.costlyLookups().release(turn, returned && usedByAttempt() < LATE);
+    }
+    turns.clear();
+  }
+
+  private double usedByAttempt() {
+    return used.getAsDouble() - usedBeforeAttempt;
+  }
+
+  boolean locksInParticipants() {
+    return locksAll || (hasCostlyLookups() && locksFirst("", String.valueOf(method)));
+  }
+
+  private boolean hasCostlyLookups() {
+    return mayLockFirst && (!turns.isEmpty() || !node.costlyLookups().isEmpty());
+  }
+
+  private boolean locksFirst(String prefix, String subject) {
+    Turn turn = new Turn(new Lookups(requireNonNull(method), prefix), subject);
+    return turns.contains(turn) || (node.costlyLookups().take(turn) && turns.add(turn));
+  }
+
+  private static String prefixOf(String entity) {
+    return entity.substring(0, entity.lastIndexOf('/') + 1);
   }
 
   /**
@@ -56,7 +115,10 @@ final class OptimisticReads {
     if (unit.entities().contains(entity) || node.records().isCaller(entity)) {
       return Optional.empty();
     }
-    boolean locks = locksAll || contested.contains(entity);
+    own.add(entity);
+    boolean locks = locksAll
+        || contested.contains(entity)
+        || (hasCostlyLookups() && locksFirst(prefixOf(entity), entity));
     Optional<Observation> answer = observe(unit, entity, withState, isItsBean)
         .filter(seen -> !isChangedBy(unit, seen))
         .filter(seen -> !locks || (seen.found().isEmpty() && seen.changer().isEmpty()));
@@ -97,7 +159,11 @@ final class OptimisticReads {
       if (!holds) {
         boolean remedied =
             held && contested.add(entity) && contested.size() <= FAILURES_BEFORE_LOCKS;
-        locksAll |= (!remedied && ++failures >= FAILURES_BEFORE_LOCKS) || isLate.getAsBoolean();
+        locksAll |= (!remedied && ++failures >= FAILURES_BEFORE_LOCKS) || used.getAsDouble() > LATE;
+        if (method != null && usedByAttempt() > COSTLY) {
+          node.costlyLookups()
+              .remember(new Lookups(method, own.contains(entity) ? prefixOf(entity) : ""));
+        }
         throw UnitConflictException.interrupted(
             "entity '" + entity + "' has changed since the unit looked it up");
       }

@@ -107,7 +107,7 @@ final class Retries {
   UnitScope next(String coordinator, NodeUnits node) {
     attempts++;
     if (reads == null) {
-      reads = new OptimisticReads(node, () -> nanosLeft() < limitNanos / 4 * 3);
+      reads = new OptimisticReads(node, () -> 1 - (double) nanosLeft() / limitNanos);
     }
     scope = new UnitScope(last(coordinator), start + limitNanos, reads, failed -> {
       node.countAbort(null);

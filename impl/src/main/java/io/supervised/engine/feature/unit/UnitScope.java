@@ -236,12 +236,15 @@ public final class UnitScope {
   Object run(Method declared, CallCommit.Body method)
       throws IllegalAccessException, InvocationTargetException {
     this.method = declared;
+    reads.methodBegins(declared);
+    boolean returned = false;
     try {
       Object result =
           CURRENT.<@Nullable Object, IllegalAccessException, InvocationTargetException>with(
               this, method::invoke);
       endStubs(failure() != null);
       throwIfFailed();
+      returned = true;
       return result;
     } catch (InvocationTargetException | RuntimeException | Error thrown) {
       // An error ends the unit, unless it may follow from an outdated answer.
@@ -256,6 +259,9 @@ public final class UnitScope {
       throw thrown;
     } finally {
       endStubs(true);
+      synchronized (this) { // a call from another thread may be joining
+        reads.methodEnded(returned);
+      }
     }
   }
 
@@ -419,7 +425,7 @@ public final class UnitScope {
     }
     firstContact = !entities.contains(entity);
     add(entity);
-    return new JoinedCall(id, opens, timeLeft().toMillis(), reads.locksAll());
+    return new JoinedCall(id, opens, timeLeft().toMillis(), reads.locksInParticipants());
   }
 
   private void add(String entity) {

@@ -96,7 +96,7 @@ class UnitGoldenTest {
     return new UnitScope(
         ID,
         System.nanoTime() + TimeUnit.HOURS.toNanos(1),
-        new OptimisticReads(null, () -> false),
+        new OptimisticReads(null, () -> 0),
         null);
   }
 
