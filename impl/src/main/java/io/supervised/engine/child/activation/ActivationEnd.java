@@ -583,7 +583,8 @@ final class ActivationEnd implements CommitContext.Ending {
   }
 
   private KeptSchedule keptSchedule(long activeMillis) {
-    if (reason == StopReason.PASSIVATION || child.isTerminating()) {
+    // A child that restarts while its segment closes would begin its overdue work only to be stopped.
+    if (announced || reason == StopReason.PASSIVATION || child.isTerminating()) {
       return KeptSchedule.NONE;
     }
     long start = host.timerClock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(activeMillis);

@@ -63,9 +63,6 @@ public final class HostedSegment implements SegmentChildren {
   private @Nullable Token openToken;
   private boolean again;
 
-  /** Whether it closes, and waits for the running calls of its children. */
-  private boolean drainsCalls;
-
   HostedSegment(
       int number,
       Token grant,
@@ -119,7 +116,6 @@ public final class HostedSegment implements SegmentChildren {
   void open(Token token) {
     assert threads.isCurrent();
     closing.reopen();
-    drainsCalls = false;
     again = openToken != null;
     openToken = token;
     supervisor.open();
@@ -174,7 +170,6 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   private void stopAfter(CallDrain calls) {
-    drainsCalls = true;
     if (closing.preReplication.isHurried() || !mayRunFor(IdleSegmentWaiter.POLL_MILLIS)) {
       supervisor.close();
     } else if (!calls.tryStop(running(), supervisor::close)) {
@@ -221,9 +216,6 @@ public final class HostedSegment implements SegmentChildren {
           shared.plan.childPlan(request, number, states.writerFor(request)),
           token,
           environment.self());
-      if (drainsCalls) { // or it would begin its overdue work, only to be stopped
-        children.find(child, token).ifPresent(LiveChild::hold);
-      }
     } catch (RuntimeException | Error failed) {
       // out of threads: one child must not block the others
       SegmentLog.LOG.notStarted(child, failed);

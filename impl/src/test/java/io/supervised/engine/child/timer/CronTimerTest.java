@@ -104,6 +104,27 @@ class CronTimerTest {
     }
   }
 
+  /** The key is a stored format. */
+  @Test
+  void a_tick_that_has_waited_in_an_earlier_activation_is_not_skipped() {
+    Map<String, Instant> ticks = new ConcurrentHashMap<>(lastRun(Duration.ofDays(-2)));
+    ticks.put("tick#waiting", time.instant().minus(Duration.ofDays(1)));
+    try (ChildFixture fixture = started(LATE, Missed.SKIP, ticks)) {
+      advance(Duration.ZERO, fixture);
+      assertThat(runs).hasSize(1);
+    }
+  }
+
+  @Test
+  void a_tick_that_has_waited_and_run_makes_no_missed_tick_run() {
+    Map<String, Instant> ticks = new ConcurrentHashMap<>(lastRun(Duration.ofDays(-2)));
+    ticks.put("tick#waiting", time.instant().minus(Duration.ofDays(3)));
+    try (ChildFixture fixture = started(LATE, Missed.SKIP, ticks)) {
+      advance(ALMOST_AN_HOUR, fixture);
+      assertThat(runs).isEmpty();
+    }
+  }
+
   @Test
   void ticks_run_by_a_node_with_a_fast_clock_are_not_repeated() {
     try (ChildFixture fixture = started(OFTEN, Missed.SKIP, lastRun(Duration.ofHours(1)))) {
