@@ -467,8 +467,13 @@ public final class ChildController {
     DesiredState.Started started = (DesiredState.Started) incoming.desired();
     StoredSpec spec = context.effectiveSpec(name, started);
     record.adopt(incoming, spec);
-    decision.make(new DesiredState.Started(started.operation(), spec), incoming.report());
-    decision.report(incoming.report()); // the decision was not made here
+    DesiredState desired = new DesiredState.Started(started.operation(), spec);
+    if (incoming.report() == null) { // a declared child that has never run
+      decision.make(desired, record.report(ChildState.MOVING, activation.nextToken()));
+    } else {
+      decision.make(desired, incoming.report());
+      decision.report(incoming.report()); // the decision was not made here
+    }
     return replyWhenReplicated(Reply.DONE);
   }
 

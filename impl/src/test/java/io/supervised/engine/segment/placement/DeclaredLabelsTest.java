@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.ChildInfo;
 import io.supervised.ChildSpec;
+import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Keep;
@@ -121,6 +123,7 @@ class DeclaredLabelsTest {
     assertThat(log.with("SUPV08820")).singleElement().asString().contains("'gpu'", RENDERER);
     assertThat(a.explain(RENDERER).candidates()).isEmpty();
     assertThat(a.explain(RENDERER).why()).contains("no member may run it", "'gpu'");
+    assertThat(a.find(RENDERER)).map(ChildInfo::state).contains(ChildState.MOVING);
     assertThatThrownBy(() ->
             a.child(Renderer.class, RENDERER).within(Duration.ofMillis(200)).call(Renderer::render))
         .isInstanceOf(NotExecutedException.class);
