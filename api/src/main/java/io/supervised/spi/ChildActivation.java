@@ -110,6 +110,17 @@ public interface ChildActivation {
   }
 
   /**
+   * Reports that the call on this thread has got something from a child with {@link Coordination}, such as a permit. If
+   * its method then ends with a refusal, the caller gets an {@link io.supervised.OutcomeUnknownException}. Does nothing
+   * outside a call.
+   *
+   * @return reports that the effect has been reversed, as by the release of a lock. Any thread may run it, also twice.
+   */
+  default Runnable recordEffect() {
+    throw new UnsupportedOperationException("recordEffect");
+  }
+
+  /**
    * Blocks a call until the state from before it is replicated, with the changes of {@link io.supervised.AfterRestore}
    * methods, which otherwise wait for the first commit.
    *

@@ -2,6 +2,7 @@ package io.supervised.lock;
 
 import io.supervised.Supervisor;
 import io.supervised.spi.ChildActivation;
+import io.supervised.spi.Coordination;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  * <p>A paused or partitioned node cannot know that the cluster has evicted it and given its locks to others. The guarded resource should
  * therefore reject a {@link Hold#fence() fence} below the greatest it has seen.
  */
+@Coordination
 @ApplicationScoped
 public class FencedLocks {
 

@@ -2,12 +2,14 @@ package io.supervised.lock;
 
 import io.supervised.NotExecutedException;
 import io.supervised.spi.ChildActivation;
+import io.supervised.spi.Coordination;
 import java.util.Optional;
 
 /**
  * An acquired lock. The hold ends when it is closed, when the child instance that took it ends, when its node leaves the cluster, or when
  * an operator releases it. Thread-safe: any thread may close it.
  */
+@Coordination
 public final class Hold implements AutoCloseable {
 
   private final HoldRequest claim;
@@ -15,10 +17,14 @@ public final class Hold implements AutoCloseable {
   private final Optional<ChildActivation> activation;
   private final Runnable releaseAtEnd = new ReleaseAtEnd();
 
+  /** Tells the call that has taken the lock that it no longer has this effect. */
+  private final Optional<Runnable> reversal;
+
   Hold(HoldRequest claim, long fence, Optional<ChildActivation> activation) {
     this.claim = claim;
     this.fence = fence;
     this.activation = activation;
+    this.reversal = activation.map(ChildActivation::recordEffect);
   }
 
   /** Makes this hold end with the child instance that took it, if any did. */
@@ -51,6 +57,7 @@ public final class Hold implements AutoCloseable {
   public void close() {
     activation.ifPresent(owner -> owner.removeResource(releaseAtEnd));
     claim.release();
+    reversal.ifPresent(Runnable::run);
   }
 
   @Override

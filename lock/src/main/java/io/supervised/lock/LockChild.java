@@ -7,6 +7,7 @@ import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.spi.ChildActivation;
+import io.supervised.spi.Coordination;
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <b>Internal:</b> the child that keeps the holder and the fence of one lock. Applications use {@link FencedLocks}. The names of its kept
  * fields and the signatures of its methods are wire format: other versions and the admin endpoint rely on them.
  */
+@Coordination
 @Supervised(
     name = LockChild.BEAN,
     onDemand = true,

@@ -1,5 +1,6 @@
 package io.supervised.lock;
 
+import io.supervised.spi.Coordination;
 import java.time.Duration;
 
 /**
@@ -9,6 +10,7 @@ import java.time.Duration;
  * @param permits at least 1
  * @param period 1 ms to 365 days
  */
+@Coordination
 public record Rate(int permits, Duration period) {
 
   /**

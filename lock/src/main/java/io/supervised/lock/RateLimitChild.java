@@ -7,6 +7,7 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.spi.Coordination;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>It is not pipelined, because the permits that it granted during a slow write would reach their callers together.
  */
+@Coordination
 @Supervised(
     name = RateLimitChild.BEAN,
     onDemand = true,

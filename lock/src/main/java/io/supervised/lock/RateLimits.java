@@ -2,6 +2,8 @@ package io.supervised.lock;
 
 import io.supervised.Child;
 import io.supervised.Supervisor;
+import io.supervised.spi.ChildActivation;
+import io.supervised.spi.Coordination;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import java.util.function.LongSupplier;
  * Each permit is replicated before it is granted, so the rate holds through a failover, apart from the difference
  * between the nodes' clocks. A permit cannot be returned, and so cannot be taken within a unit of work.
  */
+@Coordination
 @ApplicationScoped
 public class RateLimits {
 
@@ -91,10 +94,13 @@ public class RateLimits {
   }
 
   /** Asks once more if an outage has held a permit up, because it would be used together with the next period's. */
-  private static long ask(long period, LongSupplier request) {
+  private long ask(long period, LongSupplier request) {
     long begun = System.nanoTime();
     long delay = request.getAsLong();
     boolean stale = System.nanoTime() - begun > Math.max(MIN_STALE_NANOS, period / 2);
+    if (delay == 0) {
+      supervisor.currentActivation().ifPresent(ChildActivation::recordEffect);
+    }
     return delay == 0 && stale ? request.getAsLong() : delay;
   }
 

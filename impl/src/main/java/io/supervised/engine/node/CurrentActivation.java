@@ -8,6 +8,7 @@ import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.activation.ActivationPart;
 import io.supervised.engine.child.activation.LiveChild;
+import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.codec.snapshot.PendingWork;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Gives libraries access to the activation whose code runs on the calling thread. */
@@ -106,6 +108,17 @@ record CurrentActivation(
     } catch (ExecutionException | TimeoutException unapplied) {
       return false;
     }
+  }
+
+  @Override
+  public Runnable recordEffect() {
+    OutsideEffects.Attempt effect = OutsideEffects.beginOperation();
+    AtomicBoolean reversed = new AtomicBoolean();
+    return () -> {
+      if (reversed.compareAndSet(false, true)) {
+        effect.hadNoEffect();
+      }
+    };
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.supervised.engine.child.commit;
 
 import io.supervised.engine.child.bean.ObservedInstance;
+import io.supervised.spi.Coordination;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a call has done that no rollback undoes, mainly to other children. Any such effect keeps a {@linkplain Refusals
  * refusal} from being the outcome of the call. A {@link Savepoint} asks only for those that a repetition would have
- * again, because they lack an idempotency key.
+ * again, because they lack an idempotency key. A call to a child with {@link Coordination} counts for neither.
  *
  * <p>A call has this record only once it needs it. Thread-safe.
  */
@@ -43,7 +44,12 @@ public final class OutsideEffects {
   }
 
   /** A method, and the type through which it was called. */
-  public record Callee(Class<?> type, Method method) {}
+  public record Callee(Class<?> type, Method method) {
+
+    boolean coordinates() {
+      return type.isAnnotationPresent(Coordination.class);
+    }
+  }
 
   /** Those of the call on this thread; null if there is none, or it is part of a unit of work, which undoes them. */
   private static @Nullable OutsideEffects current() {
@@ -182,6 +188,7 @@ public final class OutsideEffects {
         }
       });
     }
-    return called.stream().anyMatch(callee -> callee == null || mayChange.test(callee));
+    return called.stream()
+        .anyMatch(callee -> callee == null || (!callee.coordinates() && mayChange.test(callee)));
   }
 }
