@@ -6,6 +6,8 @@ import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.hazard.ApplicationCode;
+import io.supervised.cdi.hazard.CallEffect;
+import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
@@ -110,9 +112,9 @@ final class ContainerInstances<T> implements InstanceFactory {
 
       @Override
       public boolean mayChangeByCalling(Class<?> called, Method method, boolean readOnly) {
-        ApplicationCode code =
+        CodeDecisions code =
             container.createInstance().select(ApplicationCode.class).get();
-        return code.mayChange(new OutsideEffects.Callee(called, method));
+        return code.effectOf(new OutsideEffects.Callee(called, method)) != CallEffect.NONE;
       }
 
       @Override

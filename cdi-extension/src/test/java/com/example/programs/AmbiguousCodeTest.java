@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
+import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import jakarta.annotation.Priority;
@@ -15,9 +16,12 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.api.Test;
@@ -133,6 +137,41 @@ class AmbiguousCodeTest extends Programs {
     assertThat(booking.tryToConfirm(payer, payee)).isFalse();
     assertThat(booking.tryToConfirm(payer, payee)).isTrue();
     assertMoved(10);
+  }
+
+  /** Stands for a payment provider, about whose code the node can tell nothing. */
+  @Supervised
+  public static class Gateway {
+    static final Map<String, StringWriter> CHARGES = new ConcurrentHashMap<>();
+
+    public void charge(String id) {
+      CHARGES.computeIfAbsent(id, first -> new StringWriter()).write("charged");
+    }
+  }
+
+  @SupervisedEntity
+  public static class Subscription {
+    @Inject
+    Gateway gateway;
+
+    @Keep
+    private boolean paid;
+
+    @Retry(retryOn = IOException.class, jitter = 0)
+    public void renew(String id) throws IOException {
+      if (!paid) {
+        gateway.charge(id);
+        paid = true;
+      }
+      Outage.once(id);
+    }
+  }
+
+  @Test
+  @FailsOn(release = FailsOn.M7, because = "It undoes only a part of a failed run.")
+  void a_retried_entity_remembers_that_a_child_without_state_has_charged() throws Exception {
+    supervisor.entities(Subscription.class).get(payer).renew(payer);
+    assertThat(Gateway.CHARGES.get(payer)).hasToString("charged");
   }
 
   @ApplicationScoped

@@ -12,6 +12,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
+import io.supervised.cdi.hazard.CodeDecisions;
+import io.supervised.engine.base.stub.CleanUpCode;
+import io.supervised.engine.base.stub.MemberUseReader;
+import io.supervised.engine.base.stub.MethodCode;
 import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
 import jakarta.enterprise.event.Shutdown;
@@ -47,6 +51,37 @@ class ArchitectureTest {
         .isNotEmpty()
         .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
   }
+
+  /** These decisions are frozen, and a new inspection may only warn. The workflows list their own caller. */
+  @ArchTest
+  static void only_these_classes_let_an_inspection_decide(JavaClasses classes) {
+    assertThat(classes.stream()
+            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+            .filter(call -> call.getTargetOwner().isAssignableTo(CodeDecisions.class)
+                && !call.getOriginOwner().isAssignableTo(CodeDecisions.class))
+            .map(call -> topLevelName(call.getOriginOwner()) + " " + call.getName())
+            .distinct())
+        .containsExactlyInAnyOrder(
+            "ContainerInstances effectOf",
+            "InterceptedCall effectOf",
+            "OriginalArguments effectsOf",
+            "UnitRunner startsThreads",
+            "UnitRunner hazardOfParallelStream");
+  }
+
+  private static String topLevelName(JavaClass type) {
+    return type.getEnclosingClass()
+        .map(ArchitectureTest::topLevelName)
+        .orElse(type.getSimpleName());
+  }
+
+  @ArchTest
+  static final ArchRule no_other_way_leads_to_the_class_files = noClasses()
+      .that()
+      .resideOutsideOfPackage("io.supervised.cdi.hazard")
+      .should()
+      .dependOnClassesThat()
+      .belongToAnyOf(MemberUseReader.class, MethodCode.class, CleanUpCode.class);
 
   @ArchTest
   static final ArchRule the_container_is_never_looked_up = noClasses()

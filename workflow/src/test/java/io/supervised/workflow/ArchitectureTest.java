@@ -3,11 +3,13 @@ package io.supervised.workflow;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.cdi.repetition.ObjectSnapshot;
 import io.supervised.engine.base.failure.FailureReason;
@@ -18,6 +20,7 @@ import io.supervised.engine.base.stub.LambdaCall;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.engine.testing.MessageTextRule;
+import java.util.regex.Pattern;
 
 @AnalyzeClasses(
     packages = "io.supervised.workflow",
@@ -36,6 +39,7 @@ class ArchitectureTest {
               "org.jspecify..")
           .or(belongToAnyOf(
               CleanUpCode.class,
+              CodeDecisions.class,
               DeliveryRules.class,
               ExceptionHandler.class,
               FailureReason.class,
@@ -44,6 +48,18 @@ class ArchitectureTest {
               ObjectKinds.class,
               ObjectPath.class,
               ObjectSnapshot.class)));
+
+  @ArchTest
+  static final ArchRule one_class_lets_an_inspection_decide = noClasses()
+      .that()
+      .haveNameNotMatching(Pattern.quote(Place.class.getName()) + "(\\$.*)?")
+      .should()
+      .dependOnClassesThat(belongToAnyOf(CodeDecisions.class, CleanUpCode.class))
+      .because("these decisions are frozen, and a new inspection may only warn");
+
+  @ArchTest
+  static final ArchRule it_asks_the_frozen_decisions =
+      noClasses().should().callMethod(CleanUpCode.class, "of", Class.class);
 
   @ArchTest
   static final ArchRule no_message_text_decides = MessageTextRule.NO_MESSAGE_TEXT_DECIDES;

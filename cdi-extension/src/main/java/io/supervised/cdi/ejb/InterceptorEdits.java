@@ -1,6 +1,6 @@
 package io.supervised.cdi.ejb;
 
-import io.supervised.cdi.hazard.ApplicationPackages;
+import io.supervised.cdi.hazard.ApplicationClasses;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Interceptor;
 import jakarta.interceptor.AroundInvoke;
@@ -21,7 +21,7 @@ record InterceptorEdits(BeanClass bean, Collection<Interceptor<?>> enabled, Bean
 
   /** The interceptors of libraries often serve both EJBs and other beans, so only a timer makes them a subject. */
   Stream<Edit> edits() {
-    ApplicationPackages application = ApplicationPackages.of(List.of(bean.type()));
+    ApplicationClasses application = ApplicationClasses.withRelatedPackages(List.of(bean.type()));
     Set<Class<?>> ofTimers = bean.methods()
         .filter(BeanClass::isTimer)
         .flatMap(this::interceptorsOf)

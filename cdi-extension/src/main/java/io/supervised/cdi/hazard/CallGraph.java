@@ -32,8 +32,7 @@ import java.util.stream.Stream;
 /** The methods of an application and the calls between them. It reads each class on first use. Not thread-safe. */
 final class CallGraph {
 
-  private final Set<Class<?>> beans;
-  private final ApplicationPackages application;
+  private final ApplicationClasses application;
   private final Map<Class<?>, Map<String, Executable>> declared = new HashMap<>();
   private final Map<Class<?>, Map<String, List<MemberUse>>> code = new HashMap<>();
   private final Map<Class<?>, List<Site>> setUp = new HashMap<>();
@@ -78,8 +77,7 @@ final class CallGraph {
     }
   }
 
-  CallGraph(Set<Class<?>> beans, ApplicationPackages application) {
-    this.beans = beans;
+  CallGraph(Set<Class<?>> beans, ApplicationClasses application) {
     this.application = application;
     for (Class<?> bean : beans) {
       Declarations.typesOf(bean)
@@ -133,6 +131,7 @@ final class CallGraph {
             .computeIfAbsent(method.getDeclaringClass(), this::read)
             .getOrDefault(signature(method), List.of())
             .stream()
+            .filter(use -> use.step().kind() != Kind.OTHER)
             .map(use -> new Site(method, use))
             .toList());
   }
@@ -148,14 +147,7 @@ final class CallGraph {
 
   /** The class through which a step uses a member; {@code Object} if there is none, or the application lacks it. */
   static Class<?> ownerOf(Executable in, Step step) {
-    try {
-      return step.owner().isEmpty()
-          ? Object.class
-          : Class.forName(
-              step.owner().replace('/', '.'), false, in.getDeclaringClass().getClassLoader());
-    } catch (ClassNotFoundException | LinkageError optionalLibrary) {
-      return Object.class;
-    }
+    return ClassFiles.ownerOf(in.getDeclaringClass(), step);
   }
 
   /** The method that a class declares or inherits. */
@@ -198,22 +190,9 @@ final class CallGraph {
         && (owner.getClassLoader() != null || owner.isAnnotationPresent(FunctionalInterface.class));
   }
 
-  /** Whether the code of a method is known. */
-  boolean hasCode(Executable method) {
-    return code.computeIfAbsent(method.getDeclaringClass(), this::read)
-        .containsKey(signature(method));
-  }
-
   /** The field that a step uses. */
   static Optional<Field> fieldOf(Executable in, Step step) {
-    try {
-      return Declarations.typesOf(ownerOf(in, step)).stream()
-          .flatMap(type -> Stream.of(type.getDeclaredFields()))
-          .filter(field -> field.getName().equals(step.member()))
-          .findFirst();
-    } catch (LinkageError optionalLibrary) {
-      return Optional.empty();
-    }
+    return ClassFiles.findField(in.getDeclaringClass(), step);
   }
 
   /** The message, unless one of these methods accepts it, or the method in whose source one of them stands. */
@@ -260,7 +239,7 @@ final class CallGraph {
   }
 
   /** The objects and lambdas that a class creates for its fields or for other beans, without their operands. */
-  Stream<Site> setUpOf(Class<?> type) {
+  private Stream<Site> setUpOf(Class<?> type) {
     return setUp
         .computeIfAbsent(type, first -> {
           Map<String, List<MemberUse>> methods = code.computeIfAbsent(type, this::read);
@@ -278,7 +257,8 @@ final class CallGraph {
               .flatMap(name -> methods.getOrDefault(name, List.of()).stream())
               .flatMap(use -> members.stream()
                   .limit(1)
-                  .map(any -> new Site(any, new MemberUse(use.step(), List.of(), false))))
+                  .map(any ->
+                      new Site(any, new MemberUse(use.step(), List.of(), false, use.factory()))))
               .filter(site -> site.step().kind() == Kind.LAMBDA || site.name().equals("<init>"))
               .toList();
         })
@@ -290,10 +270,6 @@ final class CallGraph {
     return site.name().equals("<init>")
         ? Stream.<Class<?>>of(site.owner()).filter(application::contains)
         : Stream.empty();
-  }
-
-  Stream<Class<?>> ownBeans() {
-    return beans.stream().filter(application::contains);
   }
 
   /** The sites of these methods, and of all that they can call. */

@@ -1,392 +1,801 @@
 package io.supervised.cdi.hazard;
 
-import io.supervised.Keep;
-import io.supervised.cdi.hazard.CallGraph.Site;
-import io.supervised.cdi.hazard.MethodEffects.Action;
-import io.supervised.cdi.hazard.MethodEffects.Effect;
-import io.supervised.cdi.hazard.ValueFlow.Value;
+import io.supervised.cdi.hazard.ClassFiles.Instruction;
+import io.supervised.cdi.hazard.ObjectModel.Node;
+import io.supervised.cdi.hazard.ObjectModel.Origin;
+import io.supervised.cdi.hazard.Route.Action;
+import io.supervised.cdi.hazard.Route.Sighting;
+import io.supervised.cdi.hazard.Worklist.Cell;
+import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
+import io.supervised.engine.base.stub.MemberUse.Step;
 import jakarta.enterprise.event.Event;
-import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.Produces;
+import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.Buffer;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the {@link MethodEffects} of one method. It knows the methods of libraries only by their names. */
+/**
+ * Follows the arguments of one method forwards through all code that they can reach, in the application and in its
+ * libraries. A call of the JDK has a {@link CallContract}. Whatever reaches any other code is exposed, so an object
+ * without an effect is proved to be untouched. Not thread-safe.
+ */
 final class EffectFinder {
 
-  private static final Pattern CHANGING = Pattern.compile(
-      "(add|put|remove|poll|offer|set|replace|compute|append|delete|getAnd|compareAnd|increment|decrement|accumulate|update).*"
-          + "|pop|push|take|clear|sort|retainAll|merge|insert|reverse|shuffle|swap|fill|rotate|copy|flip|roll|and|andNot|x?or");
-  private static final Pattern ADVANCING = Pattern.compile(
-      "(next|read|skip|previous).*|find|results|lines|transferTo|forEachRemaining|tryAdvance");
-  private static final Pattern REWINDING = Pattern.compile("reset|beforeFirst|first|absolute|seek");
+  /** Beyond either of these, an analysis gives up and exposes all arguments. */
+  private static final int MAX_INSTRUCTIONS = 400_000;
 
-  /** A change of their result is a change of their receiver. */
-  private static final Pattern VIEWS = Pattern.compile(
-      "(append|descending|synchronized).*|insert|.*[iI]terator|(key|entry)Set|values|(sub|head|tail)[A-Z].*|asList|reversed");
+  private static final int MAX_SIGHTINGS = 600;
 
-  /** These return a new container. */
-  private static final Pattern COPIES =
-      Pattern.compile("collect|to[A-Z].*|copyOf.*|clone|of|split");
+  /** The calls into libraries beyond these expose their operands. */
+  private static final int MAX_LIBRARY_FRAMES = 400;
 
-  private final CallGraph graph;
-  private final Method method;
-  private final Set<Class<?>> classes;
-  private final List<Site> sites;
-  private final ValueFlow flow;
+  private static final int MAX_LIBRARY_DEPTH = 8;
 
-  /** The fields of the lambdas among the classes, by the values that they may have captured. */
-  private final Map<Value, Set<Field>> captures = new HashMap<>();
+  /** The methods of a library's service are followed only as far as a setter needs. */
+  private static final int MAX_SERVICE_DEPTH = 2;
 
-  private final Set<Site> lambdas = new HashSet<>();
+  private final ClassFiles files;
+  private final ExistingObjects existing;
+  private final ApplicationClasses application;
+  private final Set<Sighting> sightings;
+  private final Worklist work = new Worklist();
+  private final ObjectModel model;
+  private final ContractCalls contracts;
+  private final Map<List<Object>, Frame> frames = new HashMap<>();
+  private final Map<Node, Frame> functions = new HashMap<>();
+  private final List<Node> parameters = new ArrayList<>();
+  private int libraryFrames;
+  private int instructions;
 
-  /** The classes whose instances the code may call. */
-  private final Set<Class<?>> receivers = new HashSet<>();
+  /** Null unless the question is what the method of a child changes, which includes the children that it calls. */
+  private final @Nullable ChildChanges child;
 
-  private final Map<Object, Set<Effect>> effects = new HashMap<>();
-  private final Set<Object> followed = new HashSet<>();
+  /** One instruction in one frame, with the possible values of its operands. */
+  record Call(Frame frame, Instruction at, List<Collection<Node>> operands) {
 
-  /**
-   * A value on the way back from a statement.
-   *
-   * @param effect null if the value only leads to the object
-   * @param element whether the object is an element of the value
-   */
-  private record Trace(Value value, @Nullable Effect effect, boolean element) {}
-
-  /** Examines a method, and what it can call on instances of these classes. */
-  EffectFinder(CallGraph graph, Method method, Set<Class<?>> classes) {
-    this.graph = graph;
-    this.method = method;
-    this.classes = Set.copyOf(classes);
-    classes.stream().filter(Class::isHidden).forEach(this::findLambdas);
-    receivers.addAll(classes);
-    Set<Site> reached;
-    do {
-      reached = CallGraph.closure(
-          Stream.concat(graph.sitesIn(method), lambdas.stream()),
-          site -> Stream.concat(graph.calleesOf(site), implementationsOf(site))
-              .flatMap(graph::sitesIn));
-    } while (addReceivers(reached));
-    this.sites = List.copyOf(reached);
-    this.flow = new ValueFlow(graph, sites);
-  }
-
-  /** Adds the objects and lambdas that this code, its classes or a producer create, and returns whether any is new. */
-  private boolean addReceivers(Set<Site> reached) {
-    List<Class<?>> functions = reached.stream()
-        .filter(site -> site.operands() > 1 && CallGraph.invokesFunction(site))
-        .<Class<?>>map(Site::owner)
-        .toList();
-    Stream<Class<?>> providers = graph
-        .ownBeans()
-        .filter(bean -> functions.stream().anyMatch(function -> provides(bean, function)));
-    Stream<Class<?>> withStaticFields = reached.stream()
-        .flatMap(site -> ValueFlow.operand(site, 0))
-        .filter(value -> value.is(Kind.OTHER))
-        .map(Value::owner);
-    Stream<Class<?>> withCode = reached.stream().map(site -> site.in().getDeclaringClass());
-    List<Class<?>> types = Stream.of(providers, withStaticFields, withCode)
-        .<Class<?>>flatMap(each -> each)
-        .distinct()
-        .toList();
-    List<Site> setUp = types.stream().flatMap(graph::setUpOf).toList();
-    int known = receivers.size() + lambdas.size();
-    receivers.addAll(types);
-    Stream.concat(reached.stream(), setUp.stream())
-        .flatMap(graph::createdBy)
-        .forEach(receivers::add);
-    boolean invokesLambda = functions.stream().distinct().anyMatch(EffectFinder::isFunctional);
-    setUp.stream()
-        .filter(
-            site -> site.step().kind() == Kind.LAMBDA && invokesLambda && !graph.usesLibrary(site))
-        .forEach(lambdas::add);
-    return receivers.size() + lambdas.size() > known;
-  }
-
-  private static boolean isFunctional(Class<?> type) {
-    return type.isAnnotationPresent(FunctionalInterface.class)
-        || Stream.of(type.getMethods())
-                .filter(each -> Modifier.isAbstract(each.getModifiers()))
-                .map(Method::getName)
-                .distinct()
-                .count()
-            == 1;
-  }
-
-  private boolean provides(Class<?> bean, Class<?> function) {
-    return function.isAssignableFrom(bean)
-        || graph
-            .methodsOf(bean)
-            .anyMatch(each -> each.isAnnotationPresent(Produces.class)
-                && function.isAssignableFrom(((Method) each).getReturnType()));
-  }
-
-  private static boolean fires(Site site) {
-    return site.owner() == Event.class && site.name().equals("fire");
-  }
-
-  private static boolean isObserver(Executable code) {
-    return Stream.of(code.getParameters())
-        .anyMatch(each -> each.isAnnotationPresent(Observes.class));
-  }
-
-  private Stream<Executable> implementationsOf(Site site) {
-    if (fires(site)) {
-      return graph.ownBeans().flatMap(graph::methodsOf).filter(EffectFinder::isObserver);
+    Call with(List<Collection<Node>> others) {
+      return new Call(frame, at, others);
     }
-    Class<?> owner = site.owner();
-    return receivers.stream()
-        .filter(type -> !type.isHidden()
-            && site.usesMethod()
-            && site.step().kind() != Kind.DIRECT_CALL
-            && owner.isAssignableFrom(type))
-        .flatMap(type -> graph.find(type, site.step().member()).stream());
-  }
 
-  /** The class of a lambda does not name its body, so this takes each one of its class that captures the same types. */
-  private void findLambdas(Class<?> lambda) {
-    Field[] fields = lambda.getDeclaredFields();
-    if (Iterable.class.isAssignableFrom(lambda)) {
-      Stream.of(fields)
-          .forEach(field -> record(field, new Effect(Action.ADVANCE, Object.class, "")));
+    Call on(Node receiver) {
+      List<Collection<Node>> others = new ArrayList<>(operands);
+      others.set(0, List.of(receiver));
+      return with(others);
     }
-    Stream.of(lambda.getNestHost().getNestMembers())
-        .filter(type -> lambda.getName().startsWith(type.getName() + "$$"))
-        .flatMap(graph::methodsOf)
-        .flatMap(graph::sitesIn)
-        .filter(site -> site.step().kind() == Kind.LAMBDA
-            && site.operands() == fields.length
-            && fits(site, fields))
-        .forEach(site -> {
-          lambdas.add(site);
-          IntStream.range(0, fields.length)
-              .forEach(at -> ValueFlow.operand(site, at)
-                  .forEach(value ->
-                      captures.computeIfAbsent(value, first -> new HashSet<>()).add(fields[at])));
-        });
   }
 
-  private static boolean fits(Site lambda, Field[] captured) {
-    int receivers =
-        captured.length > 0 && lambda.owner().isAssignableFrom(captured[0].getType()) ? 1 : 0;
-    return lambda
-        .step()
-        .member()
-        .contains(Stream.of(captured)
-            .skip(receivers)
-            .map(field -> field.getType().descriptorString())
-            .collect(Collectors.joining()));
-  }
+  /** The runs of a method on one receiver or from one call, or the runs of a function. */
+  final class Frame implements Runnable {
 
-  MethodEffects find() {
-    var unused = CallGraph.closure(sites.stream().flatMap(this::tracesOf), this::stepBack);
-    if (followed.contains(MethodEffects.ANYWHERE)) {
-      IntStream.rangeClosed(1, method.getParameterCount()).forEach(followed::add);
-      sites.stream()
-          .filter(site -> site.step().kind() == Kind.READ)
-          .forEach(site -> CallGraph.fieldOf(site.in(), site.step()).ifPresent(followed::add));
+    /** Null for a function, whose only instruction takes the parameters as its operands. */
+    private final @Nullable Executable method;
+
+    private final List<Instruction> code;
+
+    /** Whether it runs within a method of a library that {@link ChildChanges} takes for a query. */
+    private final boolean inQuery;
+
+    private final Map<Object, Cell<Node>> cells = new HashMap<>();
+    private final Cell<Node> result = work.cell();
+    private boolean started;
+
+    /** The number of a library's methods between the application's code and this one, including itself. */
+    private final int depth;
+
+    private Frame(@Nullable Executable method, List<Instruction> code, boolean inQuery, int depth) {
+      this.depth = depth;
+      this.method = method;
+      this.code = code;
+      this.inQuery = inQuery;
     }
-    return new MethodEffects(effects, followed, classes, graph.hasCode(method));
-  }
 
-  /** Whether the method, or that of a child which it calls, visibly changes a kept field. */
-  boolean changesKeptField() {
-    Stream<Object> assigned = sites.stream()
-        .filter(site -> site.step().kind() == Kind.WRITE && site.in() instanceof Method)
-        .flatMap(site -> CallGraph.fieldOf(site.in(), site.step()).stream());
-    return Stream.concat(assigned, changedSources())
-        .anyMatch(each -> each instanceof Field field && field.isAnnotationPresent(Keep.class));
-  }
-
-  private Stream<Object> changedSources() {
-    return find().bySource().entrySet().stream()
-        .filter(source ->
-            source.getValue().stream().anyMatch(effect -> effect.action() != Action.ADVANCE))
-        .map(Map.Entry::getKey);
-  }
-
-  /** Whether the method of a child can change that child or another one. */
-  boolean mayChangeChild() {
-    return !graph.hasCode(method)
-        || changedSources().findAny().isPresent()
-        || sites.stream()
-            .anyMatch(site -> (site.step().kind() == Kind.WRITE && site.in() instanceof Method)
-                || (graph.usesLibrary(site) && !isHarmless(site)));
-  }
-
-  /** An unknown method of a library may reach a child, as that of a lock or a workflow does. */
-  private static boolean isHarmless(Site call) {
-    return call.step().owner().matches("(java/(lang|util|math|time|text)/.*|.*Logger)?")
-        || call.name()
-            .matches(
-                "(get|is)([A-Z].*)?|<init>|id|name|now|entities|child|proxy|within|call|read|ifExists|count|size");
-  }
-
-  private Stream<Trace> tracesOf(Site site) {
-    Class<?> owner = site.owner();
-    String name = site.name();
-    if (site.step().kind() == Kind.WRITE) {
-      return trace(site, 0, change(site, owner, name));
-    } else if (!site.usesMethod() || ObjectKinds.isValue(owner)) {
-      return Stream.empty();
-    } else if (!graph.usesLibrary(site)) {
-      // The class of the receiver decides which code runs.
-      return site.step().kind() != Kind.DIRECT_CALL
-              && graph
-                  .target(site)
-                  .filter(CallGraph::isOverridable)
-                  .filter(callee -> Modifier.isAbstract(callee.getModifiers())
-                      || site.step().member().endsWith(")V"))
-                  .isPresent()
-          ? trace(site, 0, null)
-          : Stream.empty();
-    } else if (name.equals("arraycopy")) {
-      return trace(site, 2, change(site, Object.class, ""));
-    } else if (name.equals("drainTo") || name.equals("toCollection")) {
-      return ValueFlow.operandsFrom(site, 0)
-          .map(each -> new Trace(each, change(site, Collection.class, ""), each.is(Kind.LAMBDA)));
-    } else if (CHANGING.matcher(name).matches() || Buffer.class.isAssignableFrom(owner)) {
-      boolean anyType = site.step().kind() == Kind.DIRECT_CALL || owner == Map.Entry.class;
-      return trace(site, 0, change(site, anyType ? Object.class : owner, ""));
-    } else if (REWINDING.matcher(name).matches() || site.step().member().equals("find(I)Z")) {
-      return trace(site, 0, new Effect(Action.REWIND, owner, ""));
+    /** The key of a parameter is its number, and that of an instruction's result is its step. */
+    Cell<Node> cell(Object key) {
+      return cells.computeIfAbsent(key, first -> work.cell());
     }
-    Effect advance = new Effect(Action.ADVANCE, Object.class, "");
-    if (site.step()
-        .member()
-        .matches(
-            ".*(Reader|Readable|InputStream|[iI]terator|Enumeration|Parser|ResultSet);.*\\).*")) {
-      return ValueFlow.operandsFrom(site, 0).map(cursor -> new Trace(cursor, advance, false));
-    } else if (ADVANCING.matcher(name).matches()) {
-      return trace(site, 0, advance);
-    }
-    return CallGraph.invokesFunction(site) ? trace(site, 0, null) : Stream.empty();
-  }
 
-  private Effect change(Site site, Class<?> owner, String field) {
-    boolean locks = graph
-        .sitesIn(site.in())
-        .anyMatch(other -> other.name().equals("lock") && graph.usesLibrary(other));
-    return new Effect(locks ? Action.CHANGE_UNDER_LOCK : Action.CHANGE, owner, field);
-  }
-
-  private Stream<Trace> trace(Site site, int operand, @Nullable Effect effect) {
-    return trace(site, operand, effect, false);
-  }
-
-  private Stream<Trace> trace(Site site, int operand, @Nullable Effect effect, boolean element) {
-    if (operand >= site.operands() && lambdas.contains(site)) {
-      record(MethodEffects.ANYWHERE, effect);
-    }
-    return Stream.concat(
-        flow.argument(site, operand).map(value -> new Trace(value, effect, element)),
-        flow.suppliers(site, operand).map(value -> new Trace(value, effect, true)));
-  }
-
-  private Stream<Trace> stepBack(Trace trace) {
-    Value value = trace.value();
-    Effect effect = trace.effect();
-    captures.getOrDefault(value, Set.of()).forEach(field -> record(field, effect));
-    if (value.is(Kind.PARAMETER)) {
-      if (value.in().equals(method)) {
-        record(value.step().index(), effect);
-      } else if (isObserver(value.in()) && !value.isThis()) {
-        return sites.stream()
-            .filter(EffectFinder::fires)
-            .flatMap(firing -> trace(firing, 1, effect, trace.element()));
+    private Frame start() {
+      if (!started) {
+        started = true;
+        work.add(this);
       }
-      return flow.callersOf(value.in()).stream()
-          .flatMap(caller -> trace(caller, value.step().index(), effect, trace.element()));
+      return this;
     }
-    Stream<Trace> same =
-        flow.sources(value).map(source -> new Trace(source, effect, trace.element()));
-    Site producer = flow.producer(value).findAny().orElse(null);
-    if (producer != null && readsNewObject(producer)) {
-      // That field of an argument is another one, so only what the code has put into this one
-      // counts.
-      return (value.is(Kind.READ) ? Stream.of(value) : flow.sources(value))
-          .flatMap(flow::sources)
-          .map(source -> new Trace(source, effect, trace.element()));
+
+    @Override
+    public void run() {
+      if (hasGivenUp()) {
+        return;
+      }
+      instructions += code.size();
+      for (Instruction at : code) {
+        if (method == null) {
+          result.addAll(runFunction(this, at));
+        } else {
+          List<Collection<Node>> operands = at.use.operands().stream()
+              .map(origins -> valuesOf(this, at, origins))
+              .toList();
+          cell(at.step).addAll(execute(new Call(this, at, operands)));
+        }
+      }
     }
-    if (producer != null && value.is(Kind.READ)) {
-      Optional<Field> field = CallGraph.fieldOf(value.in(), value.step())
-          .filter(each -> !ObjectKinds.isValue(each.getType()));
-      field.ifPresent(each -> record(each, effect));
-      Stream<Trace> added = trace.element() ? ingredientsOf(trace) : Stream.empty();
-      return field.isEmpty()
-          ? Stream.empty()
-          : Stream.concat(Stream.concat(same, added), trace(producer, 0, null));
-    }
-    boolean ofLibrary = producer != null && graph.usesLibrary(producer);
-    if (producer != null
-        && ofLibrary
-        && !trace.element()
-        && VIEWS.matcher(producer.name()).matches()) {
-      // An iterator that the method has obtained itself is new in each run.
-      return effect == null || effect.action() == Action.ADVANCE
-          ? Stream.empty()
-          : trace(producer, 0, new Effect(effect.action(), Object.class, effect.field()));
-    } else if (producer != null && StubBypasses.obtainsStub(producer)) {
-      return Stream.empty();
-    }
-    return trace.element()
-            || (producer != null
-                && ofLibrary
-                && !COPIES.matcher(producer.name()).matches())
-        ? Stream.concat(same, ingredientsOf(trace))
-        : same;
   }
 
-  private Stream<Trace> ingredientsOf(Trace trace) {
-    return flow.ingredients(trace.value()).map(part -> new Trace(part, trace.effect(), true));
+  EffectFinder(
+      ClassFiles files,
+      ExistingObjects existing,
+      ApplicationClasses application,
+      Set<Sighting> sightings,
+      @Nullable ChildChanges child) {
+    this.files = files;
+    this.existing = existing;
+    this.application = application;
+    this.sightings = Set.copyOf(sightings);
+    this.child = child;
+    this.model = new ObjectModel(work, sightings);
+    this.contracts = new ContractCalls(this, model, files);
   }
 
-  /** Whether a site reads a field of an object that the code has created, directly or with a getter. */
-  private boolean readsNewObject(Site site) {
-    List<Value> results = flow.sources(new Value(site)).toList();
-    boolean getter = site.operands() == 1
-        && results.size() == 1
-        && results.get(0).is(Kind.READ)
-        && flow.producer(results.get(0))
-            .flatMap(read -> ValueFlow.operand(read, 0))
-            .allMatch(Value::isThis);
-    return (site.step().kind() == Kind.READ || getter)
-        && CallGraph.closure(ValueFlow.operand(site, 0), flow::sources).stream()
-            .allMatch(each -> each.is(Kind.NEW)
-                || (!each.is(Kind.READ)
-                    && !isFromOutside(each)
-                    && flow.sources(each).findAny().isPresent()));
-  }
-
-  private boolean isFromOutside(Value value) {
-    return captures.containsKey(value)
-        || (value.is(Kind.PARAMETER)
-            && (value.in().equals(method)
-                || flow.callersOf(value.in()).stream()
-                    .anyMatch(caller -> caller.step().kind() == Kind.LAMBDA)));
-  }
-
-  private void record(Object source, @Nullable Effect effect) {
-    followed.add(source);
-    if (effect != null) {
-      effects.computeIfAbsent(source, first -> new HashSet<>()).add(effect);
+  /** Examines a method of a bean, together with the application's interceptors. To be called once. */
+  MethodEffects find(Method method) {
+    IntStream.rangeClosed(1, method.getParameterCount())
+        .forEach(at -> parameters.add(model.root(at)));
+    List<Class<?>> beans = existing.beansOf(method.getDeclaringClass());
+    for (Class<?> bean : beans.isEmpty() ? List.of(method.getDeclaringClass()) : beans) {
+      begin(bean, method, parameters);
+      if (child == null && !beans.isEmpty()) {
+        beginInterceptors(bean, method);
+      }
     }
+    work.add(this::callExposedFunctions);
+    work.run();
+    if (hasGivenUp()) {
+      model.exposeOnly(parameters);
+      Optional.ofNullable(child).ifPresent(ChildChanges::mayAct);
+    }
+    List<Route> routes = model.finish();
+    if (child != null) {
+      routes.forEach(child::sees);
+    }
+    return new MethodEffects(parameters.stream().map(Node::route).toList(), sightings);
+  }
+
+  private boolean hasGivenUp() {
+    return instructions > MAX_INSTRUCTIONS || sightings.size() > MAX_SIGHTINGS;
+  }
+
+  private void begin(Class<?> bean, Executable method, List<Node> arguments) {
+    List<Collection<Node>> operands = new ArrayList<>();
+    if (ClassFiles.hasReceiver(method)) {
+      operands.add(List.of(model.existing(bean)));
+    }
+    arguments.forEach(argument -> operands.add(List.of(argument)));
+    work.add(() -> {
+      if (enter(method, bean, false, 0, operands).isEmpty()) {
+        model.expose(arguments, false);
+        Optional.ofNullable(child).ifPresent(ChildChanges::mayAct);
+      }
+    });
+  }
+
+  private void beginInterceptors(Class<?> bean, Method method) {
+    Node context = model.node(Origin.CREATED, method, InvocationContext.class);
+    model.fill(context, parameters);
+    existing.interceptorsOf(bean, method).stream()
+        .filter(each -> isOwn(each.getKey()))
+        .forEach(each -> begin(each.getKey(), each.getValue(), List.of(context)));
+  }
+
+  /** Other code reaches what a lambda has captured only by calling it. */
+  private void callExposedFunctions() {
+    for (Node function : model.exposedFunctions.get()) {
+      Collection<Node> any = model.elementsOf(model.unknown);
+      Frame frame = frameOf(function);
+      int captured = frame.code.get(0).use.operands().size();
+      IntStream.range(captured, operandsOfFunction(frame.code.get(0)))
+          .forEach(at -> frame.cell(at).addAll(any));
+      model.expose(frame.start().result.get(), false);
+    }
+  }
+
+  private boolean isOwn(Class<?> type) {
+    return application.contains(type);
+  }
+
+  // ---- values
+
+  private Collection<Node> valuesOf(Frame frame, Instruction at, Set<Step> origins) {
+    Set<Node> values = new LinkedHashSet<>();
+    if (origins.isEmpty()) { // a caught exception
+      values.addAll(model.exceptions.get());
+      values.add(model.unknown);
+    }
+    for (Step origin : origins) {
+      if (origin.kind() == Kind.PARAMETER) {
+        values.addAll(frame.cell(origin.index()).get());
+      } else if (origin.kind() == Kind.NEW) {
+        created(frame, at.host, origin).ifPresent(values::add);
+      } else if (origin.kind() == Kind.OTHER && !origin.member().isEmpty()) {
+        values.addAll(read(at.host, origin, List.of(model.unknown)));
+      } else {
+        values.addAll(frame.cell(origin).get());
+      }
+    }
+    return values;
+  }
+
+  /** Empty for null. */
+  private Optional<Node> created(Frame frame, Class<?> host, Step step) {
+    Object place = List.of(frame.code.get(0), step);
+    if (!step.owner().isEmpty()) {
+      return Optional.of(created(place, files.typeOf(host, step)));
+    } else if (step.member().isEmpty()) {
+      return Optional.empty();
+    }
+    Node array = created(place, Object[].class);
+    if (step.member().equals(MemberUse.ARRAYS)) {
+      model.fill(array, List.of(array));
+    }
+    return Optional.of(array);
+  }
+
+  private Node created(Object place, Class<?> type) {
+    Node node = model.node(Origin.CREATED, place, type);
+    if (Throwable.class.isAssignableFrom(type)) {
+      model.exceptions.add(node);
+    }
+    return node;
+  }
+
+  private Collection<Node> read(Class<?> host, Step step, Collection<Node> owners) {
+    Field field = files.fieldOf(host, step).orElse(null);
+    if (field == null) {
+      model.expose(owners, false);
+      return List.of(model.unknown);
+    } else if (ObjectKinds.isPlainValue(field.getType())) {
+      return List.of();
+    }
+    Set<Node> values = new LinkedHashSet<>();
+    for (Node owner : model.ofType(owners, field.getDeclaringClass())) {
+      values.addAll(model.read(owner, field));
+      if (owner.isOutside() || (child != null && owner.origin == Origin.ARGUMENT)) {
+        values.addAll(existingIn(field));
+      }
+    }
+    return model.ofType(values, field.getType());
+  }
+
+  private List<Node> existingIn(Field field) {
+    List<Node> nodes = new ArrayList<>();
+    existing.valuesOf(field).ifPresent(values -> {
+      values.classes().forEach(type -> nodes.add(model.existing(type)));
+      for (Instruction lambda : values.lambdas()) {
+        nodes.add(function(
+            lambda,
+            field,
+            lambda.use.operands().stream()
+                .<Collection<Node>>map(captured -> List.of(model.unknown))
+                .toList()));
+      }
+    });
+    if (child != null && !Modifier.isStatic(field.getModifiers())) {
+      nodes.add(model.root(field));
+    } else if (nodes.isEmpty()) {
+      nodes.add(model.unknown);
+    }
+    return nodes;
+  }
+
+  private void write(Call call, Collection<Node> owners, Collection<Node> values) {
+    Field field = files.fieldOf(call.at().host, call.at().step).orElse(null);
+    if (field == null) {
+      exposeAll(call);
+      return;
+    }
+    List<Node> stored = model.ofType(values, field.getType());
+    boolean ofInstance = !Modifier.isStatic(field.getModifiers());
+    for (Node owner : model.ofType(owners, field.getDeclaringClass())) {
+      model.write(owner, field, stored, call.at().locks);
+      if (owner.origin == Origin.UNKNOWN && ofInstance && child == null) {
+        // A bean may have got the same object from the caller.
+        parameters.forEach(argument -> model.write(argument, field, List.of(), call.at().locks));
+      }
+      if (child != null && ofInstance && call.frame().method instanceof Method) {
+        child.assigns(field, owner.origin == Origin.CREATED, call.frame().inQuery);
+      }
+    }
+  }
+
+  // ---- instructions
+
+  private Collection<Node> execute(Call call) {
+    Instruction at = call.at();
+    List<Collection<Node>> operands = call.operands();
+    switch (at.step.kind()) {
+      case READ -> {
+        return read(at.host, at.step, operands.get(0));
+      }
+      case LAMBDA -> {
+        return List.of(function(at, at, operands));
+      }
+      case CALL, DIRECT_CALL -> {
+        return at.step.owner().isEmpty()
+            ? accessArray(call)
+            : invoke(call, at.step.kind() == Kind.CALL);
+      }
+      case WRITE -> write(call, operands.get(0), operands.get(1));
+      case RETURN -> call.frame().result.addAll(operands.get(0));
+      default -> {
+        if (at.step.member().isEmpty()) {
+          callDynamically(call);
+        } else {
+          write(call, List.of(model.unknown), operands.get(0));
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private Collection<Node> accessArray(Call call) {
+    Set<Node> elements = new LinkedHashSet<>();
+    for (Node array : call.operands().get(0)) {
+      if (call.at().step.member().equals("get")) {
+        elements.addAll(model.elementsOf(array));
+      } else if (call.operands().size() == 3) {
+        model.change(array, Object[].class, call.operands().get(2), call.at().locks);
+      }
+    }
+    return elements;
+  }
+
+  /** A concatenation, a switch or a method of a record does no more than {@code Objects.hashCode} could. */
+  private void callDynamically(Call call) {
+    Set<Node> values = new LinkedHashSet<>();
+    call.operands().forEach(values::addAll);
+    Class<?> host = call.at().host;
+    if (host.isRecord()) {
+      for (Node record : model.ofType(values, host)) {
+        ObjectKinds.fieldsOf(host)
+            .forEach(
+                field -> values.addAll(model.ofType(model.read(record, field), field.getType())));
+      }
+    }
+    var unused = contracts.apply(
+        call.with(List.of(values)),
+        files.resolve(Objects.class, "hashCode(Ljava/lang/Object;)I").orElseThrow());
+  }
+
+  // ---- functions
+
+  private Node function(Instruction lambda, Object key, List<Collection<Node>> captured) {
+    Class<?> type = lambda.function();
+    Node function = model.node(Origin.FUNCTION, List.of(lambda, key), type);
+    Frame frame =
+        functions.computeIfAbsent(function, first -> new Frame(null, List.of(lambda), false, 0));
+    IntStream.range(0, captured.size()).forEach(at -> frame.cell(at).addAll(captured.get(at)));
+    return function;
+  }
+
+  private Frame frameOf(Node function) {
+    return Optional.ofNullable(functions.get(function)).orElseThrow();
+  }
+
+  private int operandsOfFunction(Instruction lambda) {
+    return files
+        .resolve(lambda.owner(), lambda.step.member())
+        .map(body -> body.getParameterCount()
+            + (body instanceof Method && ClassFiles.hasReceiver(body) ? 1 : 0))
+        .orElse(lambda.use.operands().size());
+  }
+
+  private Collection<Node> callFunction(Call call, Node function) {
+    Frame frame = frameOf(function);
+    int captured = frame.code.get(0).use.operands().size();
+    for (int at = 1; at < call.operands().size(); at++) {
+      frame.cell(captured + at - 1).addAll(call.operands().get(at));
+    }
+    if (files
+        .resolve(frame.code.get(0).owner(), frame.code.get(0).step.member())
+        .isEmpty()) {
+      exposeAll(call);
+    }
+    return frame.start().result.get();
+  }
+
+  private Collection<Node> runFunction(Frame frame, Instruction lambda) {
+    List<Collection<Node>> operands = new ArrayList<>();
+    IntStream.range(0, operandsOfFunction(lambda))
+        .forEach(at -> operands.add(frame.cell(at).get()));
+    if (!lambda.step.member().startsWith("<init>")) {
+      return invoke(new Call(frame, lambda, operands), true);
+    }
+    List<Node> created = List.of(created(lambda, lambda.owner()));
+    operands.add(0, created);
+    var unused = invoke(new Call(frame, lambda, operands), false);
+    return created;
+  }
+
+  // ---- calls
+
+  private Collection<Node> invoke(Call call, boolean virtual) {
+    Class<?> owner = call.at().owner();
+    Executable named = files.resolve(owner, call.at().step.member()).orElse(null);
+    if (named == null) {
+      return cannotFollow(call, null);
+    } else if (child != null && child.skips(owner)) {
+      return List.of(model.unknown);
+    }
+    Set<Node> results = new LinkedHashSet<>();
+    if (!ClassFiles.hasReceiver(named)
+        || (CallContract.covers(owner) && (!virtual || Modifier.isFinal(owner.getModifiers())))) {
+      results.addAll(run(call, named, call.at()));
+    } else {
+      boolean fixed =
+          !virtual || !CallGraph.isOverridable(named) || Modifier.isFinal(named.getModifiers());
+      for (Node receiver : model.ofType(call.operands().get(0), owner)) {
+        results.addAll(
+            fixed
+                ? run(call.on(receiver), named, receiver)
+                : dispatch(call.on(receiver), owner, named, false));
+      }
+    }
+    return model.ofType(results, CallContract.returnTypeOf(named));
+  }
+
+  /** Runs what a method of a type that the JDK knows is on the first operand, unless that is the JDK's own code. */
+  Collection<Node> callBack(Call call, Class<?> type, Executable method) {
+    return model.ofType(dispatch(call, type, method, true), CallContract.returnTypeOf(method));
+  }
+
+  /** The classes outside the JDK whose methods can run on these objects. */
+  Stream<Class<?>> classesOf(Node node) {
+    Stream<Class<?>> classes = switch (node.origin) {
+      case ARGUMENT -> model.classesOf(node).stream();
+      case CREATED, EXISTING, FUNCTION -> Stream.of(node.type);
+      case RESULT, UNKNOWN -> Stream.empty();
+    };
+    return classes.filter(type -> node.origin == Origin.FUNCTION || !ObjectKinds.isOfJdk(type));
+  }
+
+  private Collection<Node> dispatch(Call call, Class<?> owner, Executable named, boolean byJdk) {
+    Node receiver = call.operands().get(0).iterator().next();
+    Dispatch dispatch = new Dispatch(call, receiver, owner, named, byJdk);
+    switch (receiver.origin) {
+      case CREATED, EXISTING, FUNCTION -> dispatch.to(receiver.type);
+      case ARGUMENT -> {
+        if (child == null) {
+          model.classesOf(receiver).forEach(dispatch::to);
+        } else {
+          dispatch.toUnknown();
+        }
+      }
+      case RESULT -> dispatch.toContract();
+      case UNKNOWN -> dispatch.toUnknown();
+    }
+    return dispatch.results;
+  }
+
+  /** Selects the code for a call on the objects of one node. */
+  private final class Dispatch {
+    private final Call call;
+    private final Node receiver;
+    private final Class<?> owner;
+    private final Executable named;
+
+    /** Whether the JDK makes the call, whose contract then covers the JDK's own code. */
+    private final boolean byJdk;
+
+    private final Set<Node> results = new LinkedHashSet<>();
+
+    Dispatch(Call call, Node receiver, Class<?> owner, Executable named, boolean byJdk) {
+      this.call = call;
+      this.receiver = receiver;
+      this.owner = owner;
+      this.named = named;
+      this.byJdk = byJdk;
+    }
+
+    void to(Class<?> type) {
+      if (!owner.isAssignableFrom(type) && !type.isArray()) {
+        return;
+      } else if (type == InvocationContext.class) {
+        toContext();
+      } else if (receiver.origin == Origin.ARGUMENT && ObjectKinds.isManaged(type)) {
+        toBean(type);
+      } else if (ObjectKinds.isOfJdk(type) && receiver.origin != Origin.FUNCTION) {
+        toJdk();
+      } else if (receiver.origin != Origin.CREATED && !isOwn(type) && hasOnlyContract(type)) {
+        toLibraryObject(type);
+      } else {
+        Executable body = files.select(type, named);
+        if (receiver.origin == Origin.FUNCTION && Modifier.isAbstract(body.getModifiers())) {
+          results.addAll(callFunction(call, receiver));
+        } else if (body.getDeclaringClass().isHidden()) {
+          toLambda(type);
+        } else if (!(byJdk && CallContract.covers(body.getDeclaringClass()))) {
+          boolean inherited = CallContract.covers(body.getDeclaringClass());
+          results.addAll(run(call, inherited ? declaration().orElse(body) : body, receiver));
+        }
+      }
+    }
+
+    /** Those of an interceptor are the arguments in an array, or no arguments at all. */
+    private void toContext() {
+      Node array = model.node(Origin.RESULT, receiver, Object[].class);
+      model.fill(array, model.elementsOf(receiver));
+      results.add(CallContract.returnTypeOf(named).isArray() ? array : model.unknown);
+    }
+
+    /** The fields of these are a library's own affair. */
+    private boolean hasOnlyContract(Class<?> type) {
+      return !type.isHidden()
+          && receiver.origin != Origin.FUNCTION
+          && (ObjectKinds.isResource(type)
+              || CallContract.covers(type)
+              || (ObjectKinds.isContainer(type) && declaration().isPresent()));
+    }
+
+    private void toLibraryObject(Class<?> type) {
+      if (declaration().isPresent()) {
+        toContract();
+      } else if (!byJdk) {
+        files.contractOf(named).operands().get(0).actions().stream()
+            .filter(action -> action != Action.CHANGE)
+            .forEach(action -> model.act(receiver, action, type));
+        results.addAll(cannotFollow(call.on(model.unknown), named));
+      }
+    }
+
+    /** The method with a contract that the named one is or overrides. */
+    private Optional<Executable> declaration() {
+      return CallContract.covers(named.getDeclaringClass())
+          ? Optional.of(named)
+          : Stream.concat(Declarations.typesOf(owner).stream(), Stream.of(Object.class))
+              .filter(CallContract::covers)
+              .flatMap(type -> files.declaredBy(type).values().stream())
+              .filter(each -> each.getName().equals(named.getName())
+                  && ClassFiles.hasReceiver(each)
+                  && Arrays.equals(each.getParameterTypes(), named.getParameterTypes()))
+              .findFirst();
+    }
+
+    void toContract() {
+      if (!byJdk) {
+        results.addAll(run(call, declaration().orElse(named), receiver));
+      }
+    }
+
+    /** A function that the JDK has composed hides the functions within it. */
+    private void toJdk() {
+      if (receiver.origin == Origin.ARGUMENT && isAbstractFunction()) {
+        toUnknownCode();
+      } else {
+        toContract();
+      }
+    }
+
+    private boolean isAbstractFunction() {
+      return Modifier.isAbstract(named.getModifiers())
+          && named.getDeclaringClass().isAnnotationPresent(FunctionalInterface.class)
+          && !CallContract.binds(named.getDeclaringClass());
+    }
+
+    private void toLambda(Class<?> type) {
+      List<Instruction> candidates = files.candidatesFor(type);
+      List<Collection<Node>> captured = ObjectKinds.fieldsOf(type).stream()
+          .<Collection<Node>>map(
+              field -> model.ofType(model.read(receiver, field), field.getType()))
+          .toList();
+      candidates.forEach(
+          lambda -> results.addAll(callFunction(call, function(lambda, receiver, captured))));
+      if (candidates.isEmpty()) {
+        toUnknownCode();
+      }
+    }
+
+    /** A stub copies its arguments. A proxy leads to the bean of which it is a subclass. */
+    private void toBean(Class<?> type) {
+      Class<?> bean = type;
+      while (bean.getSuperclass() != null
+          && (bean.isSynthetic() || bean.getName().contains("$$"))) {
+        bean = bean.getSuperclass();
+      }
+      if (Proxy.isProxyClass(type)
+          || bean == Object.class
+          || (bean != type && existing.isStub(bean))) {
+        results.addAll(dispatch(call.on(model.unknown), owner, named, byJdk));
+      } else {
+        results.addAll(dispatch(call.on(model.existing(bean)), owner, named, byJdk));
+      }
+    }
+
+    void toUnknown() {
+      Optional<List<Class<?>>> classes =
+          ObjectKinds.isOfJdk(owner) ? Optional.empty() : existing.classesOf(owner);
+      if (existing.isStub(owner)) {
+        results.add(model.unknown);
+        if (child != null) {
+          Stream.concat(Stream.of(owner), existing.beansOf(owner).stream())
+              .forEach(this::toExisting);
+        }
+      } else if (CallContract.binds(owner)) {
+        toContract();
+      } else if (owner == Event.class) {
+        toObservers();
+      } else if (classes.isPresent()) {
+        classes.get().forEach(this::toKnown);
+      } else if (declaration()
+              .filter(method -> CallContract.binds(method.getDeclaringClass()))
+              .isPresent()
+          && (byJdk || !isOwn(named.getDeclaringClass()))) {
+        toContract();
+      } else if (!byJdk || Modifier.isAbstract(named.getModifiers())) {
+        // The code that is known can still reach the arguments on another way.
+        if (isOwn(owner)) {
+          toKnown(owner);
+          existing.beansOf(owner).forEach(this::toExisting);
+        }
+        toUnknownCode();
+      }
+    }
+
+    private void toKnown(Class<?> type) {
+      runBody(type, receiver);
+    }
+
+    private void toExisting(Class<?> type) {
+      runBody(type, model.existing(type));
+    }
+
+    private void runBody(Class<?> type, Node instance) {
+      Executable body = files.select(type, named);
+      if (!Modifier.isAbstract(body.getModifiers())
+          && !(byJdk && CallContract.covers(body.getDeclaringClass()))) {
+        results.addAll(run(call.on(instance), body, instance));
+      }
+    }
+
+    private void toUnknownCode() {
+      results.addAll(cannotFollow(call, byJdk ? null : named));
+      if (Modifier.isAbstract(named.getModifiers())
+          && isOwn(call.at().host)
+          && (isOwn(owner) || isAbstractFunction())) {
+        model.expose(model.published(), false);
+      }
+    }
+
+    private void toObservers() {
+      Optional.ofNullable(child).ifPresent(changes -> changes.calls(named, call.frame().inQuery));
+      results.add(model.unknown);
+      if (named.getParameterCount() == 0 || named.getParameterTypes()[0] != Object.class) {
+        return;
+      }
+      for (Map.Entry<Class<?>, Executable> observer : existing.observers()) {
+        Executable method = observer.getValue();
+        Node bean = model.existing(observer.getKey());
+        List<Collection<Node>> operands = new ArrayList<>();
+        if (ClassFiles.hasReceiver(method)) {
+          operands.add(List.of(bean));
+        }
+        boolean matches = false;
+        for (Parameter parameter : method.getParameters()) {
+          List<Node> events = ExistingObjects.isEvent(parameter)
+              ? model.ofType(call.operands().get(1), parameter.getType())
+              : List.of();
+          matches |= !events.isEmpty();
+          operands.add(events.isEmpty() ? List.of(model.unknown) : events);
+        }
+        if (matches && (isOwn(observer.getKey()) || !observesAnything(method))) {
+          var unused = run(call.with(operands), method, bean);
+        }
+      }
+    }
+
+    private static boolean observesAnything(Executable method) {
+      return Stream.of(method.getParameters())
+          .anyMatch(each -> ExistingObjects.isEvent(each) && each.getType() == Object.class);
+    }
+  }
+
+  /** Runs a method whose code is certain. Its runs with the same context share a frame. */
+  private Collection<Node> run(Call call, Executable method, Object context) {
+    Class<?> type = method.getDeclaringClass();
+    if (CallContract.covers(type)) {
+      Optional.ofNullable(child).ifPresent(changes -> changes.calls(method, call.frame().inQuery));
+      return contracts.apply(call, method);
+    } else if (child == null && isIrrelevant(call, method)) {
+      return List.of(model.unknown);
+    }
+    boolean inQuery =
+        child != null && (call.frame().inQuery || (!isOwn(type) && ChildChanges.isQuery(method)));
+    int depth = isOwn(type) ? 0 : call.frame().depth + 1;
+    return enter(method, context, inQuery, depth, call.operands())
+        .orElseGet(() -> cannotFollow(call, method));
+  }
+
+  /** Code that cannot reach the arguments matters only for the classes of its result. */
+  private boolean isIrrelevant(Call call, Executable method) {
+    return (!isOwn(method.getDeclaringClass())
+            || ObjectKinds.isPlainValue(CallContract.returnTypeOf(method)))
+        && call.operands().stream().flatMap(Collection::stream).allMatch(Node::isOutside)
+        && model.published().isEmpty();
+  }
+
+  /** Returns the results; empty if the code cannot be followed. */
+  private Optional<Collection<Node>> enter(
+      Executable method,
+      Object context,
+      boolean inQuery,
+      int depth,
+      List<Collection<Node>> operands) {
+    List<Object> key = List.of(method, context, inQuery);
+    Frame frame = frames.get(key);
+    if (frame == null) {
+      List<Instruction> code =
+          depth == 0 || mayEnterLibrary(method, depth) ? files.codeOf(method).orElse(null) : null;
+      if (code == null) {
+        return Optional.empty();
+      }
+      libraryFrames += depth > 0 ? 1 : 0;
+      frame = new Frame(method, code, inQuery, depth).start();
+      frames.put(key, frame);
+    }
+    for (int at = 0; at < operands.size(); at++) {
+      frame.cell(at).addAll(model.ofType(operands.get(at), typeOfOperand(method, at)));
+    }
+    return Optional.of(frame.result.get());
+  }
+
+  private boolean mayEnterLibrary(Executable method, int depth) {
+    Class<?> type = method.getDeclaringClass();
+    boolean service = ObjectKinds.isService(type) && !ObjectKinds.isManaged(type);
+    return libraryFrames < MAX_LIBRARY_FRAMES
+        && depth <= (service ? MAX_SERVICE_DEPTH : MAX_LIBRARY_DEPTH);
+  }
+
+  private static Class<?> typeOfOperand(Executable method, int at) {
+    int parameter = ClassFiles.hasReceiver(method) ? at - 1 : at;
+    return parameter < 0 ? Object.class : method.getParameterTypes()[parameter];
+  }
+
+  /** The method is null if nothing is known about it. */
+  private Collection<Node> cannotFollow(Call call, @Nullable Executable method) {
+    if (method == null) {
+      exposeAll(call);
+    } else {
+      for (int at = 0; at < call.operands().size(); at++) {
+        List<Node> nodes = model.ofType(call.operands().get(at), typeOfOperand(method, at));
+        model.expose(nodes, call.at().locks);
+        nodes.forEach(node -> model.act(node, Action.ADVANCE, Object.class));
+      }
+      // An interface of the application counts only by its known implementations.
+      if (child != null
+          && !(isOwn(method.getDeclaringClass()) && CallGraph.isOverridable(method))) {
+        child.calls(method, call.frame().inQuery);
+      }
+    }
+    return model.elementsOf(model.unknown);
+  }
+
+  private void exposeAll(Call call) {
+    call.operands().forEach(nodes -> model.expose(nodes, call.at().locks));
   }
 }

@@ -3,39 +3,69 @@ package io.supervised.cdi.hazard;
 import io.supervised.engine.base.stub.Declarations;
 import jakarta.inject.Inject;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.nio.Buffer;
+import java.util.BitSet;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Date;
 import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Spliterator;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import java.util.stream.Collector;
 import java.util.stream.Stream;
 
 /** Classifies the objects within an argument by their classes. Thread-safe. */
 public final class ObjectKinds {
 
+  private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
+
   private static final List<Class<?>> CURSORS = List.of(
       Iterator.class, Enumeration.class, Spliterator.class, InputStream.class, Reader.class);
 
-  private static final ClassValue<List<Field>> FIELDS =
-      cached(type -> Declarations.typesOf(type).stream()
+  private static final List<Class<?>> WITH_CONTENT = List.of(
+      Collection.class,
+      Map.class,
+      Map.Entry.class,
+      Iterator.class,
+      Collector.class,
+      Appendable.class,
+      OutputStream.class,
+      StringJoiner.class,
+      Date.class,
+      Calendar.class,
+      BitSet.class,
+      Buffer.class);
+
+  private static final ClassValue<List<Field>> FIELDS = cached(
+      List.of(),
+      type -> Declarations.typesOf(type).stream()
           .filter(each -> each.getClassLoader() != null)
           .flatMap(each -> Stream.of(each.getDeclaredFields()))
           .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
           .toList());
 
-  private static final ClassValue<Boolean> VALUE = cached(type -> type.isPrimitive()
-      || Enum.class.isAssignableFrom(type)
-      || MethodType.methodType(type).hasWrappers()
-      || type.getName().matches("java\\.(lang\\.String|util\\.UUID|(time|math)\\..*)"));
+  private static final ClassValue<Boolean> VALUE = cached(
+      false,
+      type -> type.isPrimitive()
+          || Enum.class.isAssignableFrom(type)
+          || MethodType.methodType(type).hasWrappers()
+          || type.getName().matches("java\\.(lang\\.String|util\\.UUID|(time|math)\\..*)"));
 
-  private static final ClassValue<Boolean> THREAD_SAFE = cached(type ->
-      type.getName().matches("java\\.util\\.(concurrent\\.|Collections\\$Synchronized).*")
+  private static final ClassValue<Boolean> THREAD_SAFE = cached(
+      true,
+      type -> type.getName().matches("java\\.util\\.(concurrent\\.|Collections\\$Synchronized).*")
           || (type.getClassLoader() != null
               && Stream.of(type.getDeclaredMethods())
                   .anyMatch(each -> Modifier.isSynchronized(each.getModifiers())))
@@ -43,21 +73,42 @@ public final class ObjectKinds {
               .anyMatch(field -> Modifier.isVolatile(field.getModifiers())
                   || field.getType().getPackage() == Lock.class.getPackage()));
 
-  private static final ClassValue<Boolean> MANAGED = cached(type -> (!type.isHidden()
-          && (type.isSynthetic() || type.getName().contains("$$") || Proxy.isProxyClass(type)))
-      || Stream.of(type.getAnnotations())
-          .anyMatch(each -> each.annotationType()
-              .getName()
-              .matches(".*(Scoped|\\.Singleton|\\.Supervised|\\.SupervisedEntity)"))
-      || fieldsOf(type).stream().anyMatch(field -> field.isAnnotationPresent(Inject.class)));
+  private static final ClassValue<Boolean> MANAGED = cached(
+      false,
+      type -> (!type.isHidden()
+              && (type.isSynthetic() || type.getName().contains("$$") || Proxy.isProxyClass(type)))
+          || Stream.of(type.getAnnotations())
+              .anyMatch(each -> each.annotationType()
+                  .getName()
+                  .matches(".*(Scoped|\\.Singleton|\\.Supervised|\\.SupervisedEntity)"))
+          || fieldsOf(type).stream().anyMatch(field -> field.isAnnotationPresent(Inject.class)));
+
+  private static final ClassValue<Boolean> CURSOR = cached(
+      false,
+      type -> CURSORS.stream().anyMatch(cursor -> cursor.isAssignableFrom(type))
+          || ((isOfJdk(type) || AutoCloseable.class.isAssignableFrom(type))
+              && Stream.of(type.getMethods())
+                  .anyMatch(each -> each.getParameterCount() == 0
+                      && each.getName().matches("next|nextToken|readNext|read|find"))));
+
+  private static final ClassValue<Boolean> SERVICE = cached(
+      true,
+      type -> Stream.concat(Stream.of(type), fieldsOf(type).stream().map(Field::getType))
+          .anyMatch(each -> AutoCloseable.class.isAssignableFrom(each) || isThreadSafe(each)));
 
   private ObjectKinds() {}
 
-  private static <V> ClassValue<V> cached(Function<Class<?>, V> property) {
+  /** The members of a library's class can name an optional library that is missing. */
+  private static <V> ClassValue<V> cached(V ifUnreadable, Function<Class<?>, V> property) {
     return new ClassValue<>() {
       @Override
       protected V computeValue(Class<?> type) {
-        return property.apply(type);
+        try {
+          return property.apply(type);
+        } catch (LinkageError optionalLibrary) {
+          HazardLog.LOG.debugf(optionalLibrary, "the members of %s cannot be read", type);
+          return ifUnreadable;
+        }
       }
     };
   }
@@ -81,12 +132,49 @@ public final class ObjectKinds {
     return MANAGED.get(type);
   }
 
-  /** Whether it can be read only once. A class of a library counts if it has a method such as {@code next()}. */
-  public static boolean isCursor(Class<?> type, boolean ofLibrary) {
-    return CURSORS.stream().anyMatch(cursor -> cursor.isAssignableFrom(type))
-        || (ofLibrary
-            && Stream.of(type.getMethods())
-                .anyMatch(each -> each.getParameterCount() == 0
-                    && each.getName().matches("next|nextToken|readNext|read|find")));
+  /** Whether it is a value that brings no code of the application, as the constant of an enum can. */
+  public static boolean isPlainValue(Class<?> type) {
+    return type.isPrimitive() || (isOfJdk(type) && type != Enum.class && isValue(type));
+  }
+
+  public static boolean isOfJdk(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader == PLATFORM;
+  }
+
+  public static boolean isContainer(Class<?> type) {
+    return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+  }
+
+  /** Whether a snapshot can tell the content of its instances, or of those that they are views of. */
+  static boolean hasContent(Class<?> type) {
+    return type.isArray()
+        || type.getPackage() == AtomicReference.class.getPackage()
+        || WITH_CONTENT.stream().anyMatch(each -> each.isAssignableFrom(type));
+  }
+
+  /** Whether a container has its elements in fields of the JDK, which only its methods reveal. */
+  public static boolean inheritsElements(Class<?> type) {
+    Class<?> base = type;
+    while (base != null && !isOfJdk(base)) {
+      base = base.getSuperclass();
+    }
+    return base == type
+        || (base != null && base != Object.class && !Modifier.isAbstract(base.getModifiers()));
+  }
+
+  /** Whether it stands for something outside the heap, or is a cursor, so that its fields tell only a part of its state. */
+  public static boolean isResource(Class<?> type) {
+    return AutoCloseable.class.isAssignableFrom(type) || isCursor(type);
+  }
+
+  /** Whether it is a resource, is thread-safe, or has a field of such a type. */
+  public static boolean isService(Class<?> type) {
+    return SERVICE.get(type);
+  }
+
+  /** Whether it can be read only once. A class of the JDK or a resource counts if it has a method such as {@code next()}. */
+  public static boolean isCursor(Class<?> type) {
+    return CURSOR.get(type);
   }
 }

@@ -159,7 +159,7 @@ final class ValueFlow {
   }
 
   /** The {@link #suppliers} of a parameter. */
-  Stream<Value> suppliersOf(Value parameter) {
+  private Stream<Value> suppliersOf(Value parameter) {
     return callersOf(parameter.in()).stream()
         .flatMap(caller -> suppliers(caller, parameter.step().index()));
   }

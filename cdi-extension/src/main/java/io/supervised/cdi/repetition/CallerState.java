@@ -2,14 +2,14 @@ package io.supervised.cdi.repetition;
 
 import io.supervised.Keep;
 import io.supervised.Stateful;
-import io.supervised.cdi.hazard.ApplicationPackages;
+import io.supervised.cdi.hazard.ApplicationClasses;
 import io.supervised.cdi.hazard.ObjectKinds;
+import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.Savepoint;
 import jakarta.inject.Inject;
 import java.lang.reflect.Field;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +23,14 @@ final class CallerState implements ObjectSnapshot.Selection {
   /** Whether an exception rolls the child back, as it does an entity. */
   final boolean atomic;
 
-  private final ApplicationPackages application;
+  private final ApplicationClasses application;
   private final Map<Class<?>, Boolean> own = new HashMap<>();
   private final Savepoint savepoint;
   private final ObjectSnapshot objects;
 
   CallerState(Object instance, CallTransactions call) {
     this.atomic = call.isAtomic();
-    this.application = ApplicationPackages.of(List.of(instance.getClass()));
+    this.application = ApplicationClasses.of(KeyedUnits.beanClass(instance.getClass()));
     this.savepoint = call.savepoint(true);
     this.objects = new ObjectSnapshot(this)
         .addFields(
@@ -57,9 +57,15 @@ final class CallerState implements ObjectSnapshot.Selection {
     return own.computeIfAbsent(type, application::contains);
   }
 
+  /** A state consists of values, whichever archives their classes come from. */
   @Override
-  public boolean follows(Field field) {
-    return true;
+  public boolean enters(Object source, Object object) {
+    Class<?> type = object.getClass();
+    return isOwn(type)
+        || type.isArray()
+        || type.isRecord()
+        || ObjectKinds.isOfJdk(type)
+        || !(ObjectKinds.isService(type) || ObjectKinds.isContainer(type));
   }
 
   @Override

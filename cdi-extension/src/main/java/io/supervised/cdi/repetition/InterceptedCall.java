@@ -1,5 +1,6 @@
 package io.supervised.cdi.repetition;
 
+import io.supervised.cdi.hazard.CallEffect;
 import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.Savepoint;
 import io.supervised.engine.child.unit.UnitConflictException;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed run of the method that begins a unit or the call of an entity is rolled back at once, because a fallback
  * may follow. The exception of any other method may be meant for its caller, so its run is rolled back only for a
  * repetition. If a run cannot be rolled back alone and an interceptor continues, the whole call fails. Outside units,
- * a run that has changed another child keeps its own changes too, because they may record that call. Used by one thread
+ * a run that has changed another child keeps its own changes too, because they may record that call. Locks and permits
+ * do not count. Used by one thread
  * at a time.
  */
 final class InterceptedCall {
@@ -252,6 +254,9 @@ final class InterceptedCall {
     /** To be logged if an interceptor continues. */
     private @Nullable String warning;
 
+    /** Whether its changes remain only because of a child without state, which may just as well have changed nothing. */
+    private boolean keptInDoubt;
+
     Run(@Nullable UnitScope unit, OriginalArguments arguments) {
       this.unit = unit;
       this.arguments = arguments;
@@ -314,8 +319,10 @@ final class InterceptedCall {
 
     private void undo(boolean withArguments) {
       if (unit == null && savepoint != null) {
-        boolean kept = savepoint.hasOutsideEffects(callee -> units.code().mayChange(callee));
+        boolean changedChild = hasCalled(savepoint, CallEffect.CHANGE);
+        boolean kept = changedChild || hasCalled(savepoint, CallEffect.UNKNOWN);
         if (savepoint.hasChanged()) {
+          keptInDoubt = kept && !changedChild;
           warning = kept
               ? RepetitionLog.LOG.changesKept(name())
               : RepetitionLog.LOG.changesUndone(name());
@@ -332,6 +339,10 @@ final class InterceptedCall {
       } else {
         refuseUnless(arguments::rollBackCaller);
       }
+    }
+
+    private boolean hasCalled(Savepoint since, CallEffect effect) {
+      return since.hasOutsideEffects(callee -> units.code().effectOf(callee) == effect);
     }
 
     void prepareRepetition(@Nullable UnitScope next, InvocationContext invocation) {
@@ -380,6 +391,8 @@ final class InterceptedCall {
     void checkUndone() {
       if (refusal != null) {
         throw refusal;
+      } else if (warning != null && keptInDoubt) {
+        units.hazards().warnUnlessStrict(method, warning);
       } else if (warning != null) {
         units.hazards().warn(method, warning);
       }

@@ -2,6 +2,9 @@ package io.supervised.cdi.repetition;
 
 import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.engine.codec.reflect.ObjectPath;
+import java.io.ByteArrayOutputStream;
+import java.io.StringWriter;
+import java.lang.ref.Reference;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -13,7 +16,6 @@ import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.ConcurrentModificationException;
 import java.util.Date;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,22 +42,49 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectSnapshot {
 
-  /** Chooses the parts. A source is what {@link #add} was given, or the last field on the way to an object. */
+  /** Chooses the parts. A source is what {@link #add} was given, or what {@link #sourceWithin} has made of that. */
   public interface Selection {
 
     /** Whether the fields of a class belong to the application. */
     boolean isOwn(Class<?> type);
 
-    boolean follows(Field field);
+    /** Whether to look into an object that is not consumed. */
+    default boolean enters(Object source, Object object) {
+      Class<?> type = object.getClass();
+      return isOwn(type) || type.isRecord() || type.isArray() || type.getClassLoader() == null;
+    }
+
+    /** Whether the default of {@link #sourceWithin} follows a field of the application. */
+    default boolean follows(Field field) {
+      return true;
+    }
+
+    /** The source of the value of a field, or of the elements if the field is null; null to leave them out. */
+    default @Nullable Object sourceWithin(Object source, Object object, @Nullable Field field) {
+      // The record of a library counts as a container.
+      return field == null || !isOwn(object.getClass()) ? source : follows(field) ? field : null;
+    }
+
+    /** Another source with which to visit the same object; null if there is none. */
+    default @Nullable Object furtherSource(Object source, Object object) {
+      return null;
+    }
+
+    /** Whether what a function or an inner class has captured counts as shared. */
+    default boolean sharesCaptured(Object source, Object object) {
+      return true;
+    }
 
     /** Whether to remember a field of an object, or its content if the field is null. */
     boolean remembers(Object source, Object object, @Nullable Field field);
 
+    /** Whether to remember only the order of a map's entries. */
+    default boolean remembersOrder(Object source, Object object) {
+      return false;
+    }
+
     /** Whether an object is a cursor that will have been advanced. */
     boolean isConsumed(Object source, Object object);
-
-    /** Called for each bean on the way, and for each that a function has captured. None is remembered. */
-    default void metBean(Object bean) {}
 
     /** A value that changes with an object of a library; null if there is none. */
     default @Nullable Object formOf(Object object) {
@@ -79,10 +109,10 @@ public final class ObjectSnapshot {
     }
   }
 
-  /** One remembered field, or the content if that is empty. {@code reset} is null if it can only be compared. */
+  /** One remembered field, or the content if that is null. {@code reset} is null if it can only be compared. */
   record Part(
       Place place,
-      String field,
+      @Nullable Field field,
       BooleanSupplier changed,
       @Nullable Runnable reset) {}
 
@@ -108,7 +138,7 @@ public final class ObjectSnapshot {
 
   /** Remembers some fields of a bean, and the chosen parts within them. */
   ObjectSnapshot addFields(Object bean, List<Field> fields) {
-    fields.forEach(field -> visit(new Place(bean, bean.getClass(), false, null), field, field));
+    fields.forEach(field -> visit(new Place(bean, bean.getClass(), false, null), field));
     return visitReached();
   }
 
@@ -142,8 +172,9 @@ public final class ObjectSnapshot {
   }
 
   private void reach(
-      @Nullable Object value, Object source, boolean shared, @Nullable Object container) {
+      @Nullable Object value, @Nullable Object source, boolean shared, @Nullable Object container) {
     if (value != null
+        && source != null
         && !ObjectKinds.isValue(value.getClass())
         && seen.computeIfAbsent(source, first -> Collections.newSetFromMap(new IdentityHashMap<>()))
             .add(value)) {
@@ -154,43 +185,73 @@ public final class ObjectSnapshot {
   private void visit(Place reached) {
     Object object = reached.object();
     Class<?> type = object.getClass();
-    boolean own = selection.isOwn(type);
-    if (selection.isConsumed(reached.source(), object)) {
-      inputs.add(new Part(reached, "", () -> true, null));
-    } else if (!(own || type.isRecord() || type.isArray() || type.getClassLoader() == null)) {
+    Object source = reached.source();
+    if (selection.isConsumed(source, object)) {
+      inputs.add(new Part(reached, null, () -> true, null));
+    } else if (!selection.enters(source, object)) {
       rememberForm(reached);
-    } else if (ObjectKinds.isManaged(type)) {
-      selection.metBean(object);
-    } else {
+    } else if (!ObjectKinds.isManaged(type)) {
+      reach(object, selection.furtherSource(source, object), reached.shared(), reached.container());
       Place place = ObjectKinds.isThreadSafe(type)
-          ? new Place(object, reached.source(), true, reached.container())
+          ? new Place(object, source, true, reached.container())
           : reached;
-      Object[] elements = elementsOf(object);
-      for (Object element : elements) {
-        reach(element, place.source(), place.shared(), place.outermost());
-      }
-      if (selection.remembers(place.source(), object, null)) {
-        rememberContent(place, elements);
-      }
-      // The record of a library counts as a container.
-      ObjectKinds.fieldsOf(type)
-          .forEach(field -> visit(place, field, own ? field : place.source()));
+      visitContent(place);
+      ObjectKinds.fieldsOf(type).forEach(field -> visit(place, field));
     }
   }
 
-  private void visit(Place place, Field field, Object source) {
-    Object owner = place.object();
-    boolean captures = owner.getClass().isHidden() || field.isSynthetic();
-    Object value = ObjectPath.valueOf(field, owner);
-    if (source != field
-        || selection.follows(field)
-        || (captures && value != null && ObjectKinds.isManaged(value.getClass()))) {
-      reach(value, source, captures || place.shared(), place.container());
+  private void visitContent(Place place) {
+    Object object = place.object();
+    Object ofElements = selection.sourceWithin(place.source(), object, null);
+    boolean content = selection.remembers(place.source(), object, null);
+    boolean order = !content && selection.remembersOrder(place.source(), object);
+    if (ofElements == null && !content && !order) {
+      return;
     }
+    Object[] elements = elementsOf(object);
+    for (Object element : elements) {
+      reach(element, ofElements, place.shared(), place.outermost());
+    }
+    if (content) {
+      rememberContent(place, elements);
+    } else if (order) {
+      parts.add(new Part(
+          place,
+          null,
+          () -> isReordered(elements, elementsOf(object)),
+          () -> refill((Map<?, ?>) object, elements)));
+    }
+  }
+
+  /** Any other change is that of another thread. */
+  private static boolean isReordered(Object[] before, Object[] now) {
+    return !areSame(before, now)
+        && before.length == now.length
+        && entriesOf(before).equals(entriesOf(now));
+  }
+
+  private static IdentityHashMap<Object, Object> entriesOf(Object[] keysAndValues) {
+    IdentityHashMap<Object, Object> entries = new IdentityHashMap<>();
+    for (int at = 0; at + 1 < keysAndValues.length; at += 2) {
+      entries.put(keysAndValues[at], keysAndValues[at + 1]);
+    }
+    return entries;
+  }
+
+  private void visit(Place place, Field field) {
+    Object owner = place.object();
+    boolean captures = (owner.getClass().isHidden() || field.isSynthetic())
+        && selection.sharesCaptured(place.source(), owner);
+    Object value = ObjectPath.valueOf(field, owner);
+    reach(
+        value,
+        selection.sourceWithin(place.source(), owner, field),
+        captures || place.shared(),
+        place.container());
     if (!Modifier.isFinal(field.getModifiers())
         && selection.remembers(place.source(), owner, field)) {
       parts.add(new Part(
-          place, field.getName(), () -> !isSame(value, ObjectPath.valueOf(field, owner)), () -> {
+          place, field, () -> !isSame(value, ObjectPath.valueOf(field, owner)), () -> {
             try {
               field.set(owner, value);
             } catch (IllegalAccessException impossible) {
@@ -200,17 +261,31 @@ public final class ObjectSnapshot {
     }
   }
 
-  /** A map has each key before its value. */
-  @SuppressWarnings("NullAway") // the elements can be null
   private static Object[] elementsOf(Object object) {
+    return elementsOf(object, Integer.MAX_VALUE);
+  }
+
+  /** Returns at least the given number of elements, if there are as many. A map has each key before its value. */
+  @SuppressWarnings("NullAway") // the elements can be null
+  static Object[] elementsOf(Object object, int limit) {
     List<@Nullable Object> elements = new ArrayList<>(0);
     try {
       if (object instanceof Collection<?> collection) {
-        return collection.toArray();
+        return collection.size() <= limit
+            ? collection.toArray()
+            : collection.stream().limit(limit).toArray();
       } else if (object instanceof Object[] array) {
-        return array.clone();
-      } else if (object instanceof Map<?, ?> map) {
+        return Arrays.copyOf(array, Math.min(array.length, limit));
+      } else if (object instanceof Map<?, ?> map && map.size() <= limit) {
         map.forEach((key, value) -> Collections.addAll(elements, key, value));
+      } else if (object instanceof Map<?, ?> map) {
+        map.entrySet().stream()
+            .limit(limit)
+            .forEach(entry -> Collections.addAll(elements, entry.getKey(), entry.getValue()));
+      } else if (object instanceof CompletableFuture<?> future) {
+        elements.add(future.isCompletedExceptionally() ? null : future.getNow(null));
+      } else if (object instanceof Reference<?> reference) {
+        elements.add(reference.get());
       } else if (object instanceof Map.Entry<?, ?> entry) {
         Collections.addAll(elements, entry.getKey(), entry.getValue());
       } else if (object instanceof Optional<?> optional) {
@@ -219,22 +294,24 @@ public final class ObjectSnapshot {
         elements.add(reference.get());
       }
       return elements.toArray();
-    } catch (ConcurrentModificationException | IndexOutOfBoundsException changedByOtherThread) {
+    } catch (RuntimeException changedOrDetached) {
       return new Object[] {new Unread()};
     }
   }
 
-  /** Stands for the elements of a container that another thread is changing. */
+  /** Stands for the elements of a container that another thread is changing, or that cannot load them. */
   private static final class Unread {}
 
-  @SuppressWarnings({"JavaUtilDate", "unchecked"}) // an object gets back only what it has had
+  @SuppressWarnings({"JavaUtilDate", "JdkObsolete", "unchecked"
+  }) // an object gets back only what it has had
   private void rememberContent(Place place, Object[] elements) {
     Object object = place.object();
     String type = object.getClass().getName();
     Consumer<@Nullable Runnable> byElements = reset ->
-        parts.add(new Part(place, "", () -> !areSame(elements, elementsOf(object)), reset));
+        parts.add(new Part(place, null, () -> !areSame(elements, elementsOf(object)), reset));
     if (type.startsWith("java.util.ImmutableCollections")
-        || type.startsWith("java.util.Collections$Unmodifiable")) {
+        || type.startsWith("java.util.Collections$Unmodifiable")
+        || object instanceof CompletableFuture) {
       return;
     } else if (object instanceof AtomicReference
         || (elements.length == 1 && elements[0] instanceof Unread)) {
@@ -242,15 +319,10 @@ public final class ObjectSnapshot {
     } else if (object instanceof Collection<?> collection) {
       byElements.accept(() -> refill((Collection<Object>) collection, Arrays.asList(elements)));
       if (object instanceof Queue && place.shared()) {
-        inputs.add(new Part(place, "", () -> collection.size() < elements.length, null));
+        inputs.add(new Part(place, null, () -> collection.size() < elements.length, null));
       }
     } else if (object instanceof Map<?, ?> map) {
-      byElements.accept(() -> {
-        map.clear();
-        for (int at = 0; at < elements.length; at += 2) {
-          ((Map<Object, Object>) map).put(elements[at], elements[at + 1]);
-        }
-      });
+      byElements.accept(() -> refill(map, elements));
     } else if (object instanceof Map.Entry<?, ?> entry) {
       byElements.accept(() -> ((Map.Entry<?, Object>) entry).setValue(elements[1]));
     } else if (object instanceof Object[] array) {
@@ -261,7 +333,7 @@ public final class ObjectSnapshot {
       System.arraycopy(object, 0, copy, 0, length);
       parts.add(new Part(
           place,
-          "",
+          null,
           () -> !Objects.deepEquals(copy, object),
           () -> System.arraycopy(copy, 0, object, 0, length)));
     } else if (object instanceof Calendar calendar) {
@@ -275,6 +347,17 @@ public final class ObjectSnapshot {
       });
     } else if (object instanceof StringBuilder text) {
       remember(place, text::toString, (String before) -> text.replace(0, text.length(), before));
+    } else if (object instanceof StringWriter writer) {
+      remember(place, writer::toString, (String before) -> {
+        writer.getBuffer().setLength(0);
+        writer.write(before);
+      });
+    } else if (object instanceof ByteArrayOutputStream bytes) {
+      byte[] before = bytes.toByteArray();
+      parts.add(new Part(place, null, () -> !Arrays.equals(before, bytes.toByteArray()), () -> {
+        bytes.reset();
+        bytes.writeBytes(before);
+      }));
     } else if (object instanceof Buffer buffer) {
       remember(place, () -> buffer.position(), (Integer before) -> buffer.position(before));
     } else if (object instanceof StringJoiner
@@ -287,7 +370,7 @@ public final class ObjectSnapshot {
   private void rememberForm(Place place) {
     Object form = selection.formOf(place.object());
     if (form != null) {
-      parts.add(new Part(place, "", () -> !form.equals(selection.formOf(place.object())), null));
+      parts.add(new Part(place, null, () -> !form.equals(selection.formOf(place.object())), null));
     }
   }
 
@@ -295,9 +378,17 @@ public final class ObjectSnapshot {
     V before = value.get();
     parts.add(new Part(
         place,
-        "",
+        null,
         () -> !before.equals(value.get()),
         setter == null ? null : () -> setter.accept(before)));
+  }
+
+  @SuppressWarnings("unchecked") // the map gets back only what it has had
+  private static void refill(Map<?, ?> map, Object[] keysAndValues) {
+    map.clear();
+    for (int at = 0; at < keysAndValues.length; at += 2) {
+      ((Map<Object, Object>) map).put(keysAndValues[at], keysAndValues[at + 1]);
+    }
   }
 
   private static <E> void refill(Collection<E> collection, List<E> content) {

@@ -3,13 +3,12 @@ package io.supervised.cdi.repetition;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.NotExecutedException;
-import io.supervised.cdi.hazard.ApplicationCode;
-import io.supervised.cdi.hazard.ApplicationPackages;
+import io.supervised.cdi.hazard.ApplicationClasses;
+import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.cdi.hazard.MethodEffects;
-import io.supervised.cdi.hazard.MethodEffects.Action;
 import io.supervised.cdi.hazard.ObjectKinds;
+import io.supervised.cdi.hazard.Route.Sighting;
 import io.supervised.cdi.repetition.ObjectSnapshot.Part;
-import io.supervised.cdi.repetition.ObjectSnapshot.Place;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.commit.CallTransactions;
@@ -18,16 +17,17 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what a method's own code can change in its arguments, and resets that in place for a repetition. Copies
+ * Remembers what a method can change in its arguments, and resets that in place for a repetition. Copies
  * would hide the method's changes from its caller. A part that other threads may change too is only compared. Used by
  * one thread at a time.
  */
@@ -35,6 +35,9 @@ final class OriginalArguments implements AutoCloseable {
 
   /** The parts that the running calls can change. */
   private static final Map<PartKey, Use> IN_USE = new ConcurrentHashMap<>();
+
+  /** The number of objects whose classes a call looks at where the method only reads. A repetition looks at all. */
+  private static final int SAMPLE = 1_000;
 
   private final Method method;
   private final @Nullable Object[] arguments;
@@ -47,7 +50,7 @@ final class OriginalArguments implements AutoCloseable {
 
   private final Map<PartKey, Use> uses = new HashMap<>();
 
-  private record PartKey(Object object, String field) {
+  private record PartKey(Object object, @Nullable Field field) {
 
     PartKey(Part part) {
       this(part.place().object(), part.field());
@@ -55,7 +58,9 @@ final class OriginalArguments implements AutoCloseable {
 
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof PartKey key && key.object == object && key.field.equals(field);
+      return other instanceof PartKey key
+          && key.object == object
+          && Objects.equals(key.field, field);
     }
 
     @Override
@@ -71,10 +76,10 @@ final class OriginalArguments implements AutoCloseable {
     volatile boolean byTwoThreads;
   }
 
-  OriginalArguments(InvocationContext invocation, Supplier<ApplicationCode> code) {
+  OriginalArguments(InvocationContext invocation, Supplier<CodeDecisions> code) {
     this.method = invocation.getMethod();
     this.arguments = invocation.getParameters().clone();
-    this.recording = areValues(arguments) ? null : record(code.get());
+    this.recording = areValues(arguments) ? null : new Recording(code.get());
     this.caller = recording == null || recording.instance == null
         ? null
         : new CallerState(recording.instance, requireNonNull(CallTransactions.current()));
@@ -91,34 +96,6 @@ final class OriginalArguments implements AutoCloseable {
       }
     }
     return true;
-  }
-
-  /** An object of a new class can bring further code, and so further effects. */
-  private Recording record(ApplicationCode code) {
-    Set<Class<?>> lambdas = new HashSet<>();
-    Set<Class<?>> met = new HashSet<>();
-    for (Object each : arguments) {
-      if (each != null && each.getClass().isHidden()) {
-        lambdas.add(each.getClass());
-      }
-    }
-    while (true) {
-      Recording attempt = new Recording(code.effectsOf(method, lambdas, met));
-      for (int at = 0; at < arguments.length; at++) {
-        Object each = arguments[at];
-        if (each != null && (attempt.effects.follows(at + 1) || attempt.isOwn(each.getClass()))) {
-          attempt.snapshot.add(at + 1, each);
-        }
-      }
-      attempt.own.forEach((type, own) -> {
-        if (own && !ObjectKinds.isManaged(type)) {
-          met.add(type);
-        }
-      });
-      if (attempt.effects.classes().containsAll(met)) {
-        return attempt;
-      }
-    }
   }
 
   private static Use register(PartKey part) {
@@ -166,26 +143,34 @@ final class OriginalArguments implements AutoCloseable {
       return;
     }
     for (Part input : recording.snapshot.inputs) {
-      if (input.changed().getAsBoolean()) {
-        throw consumed(input.place().object().getClass().getTypeName());
+      if (!input.changed().getAsBoolean()) {
+        continue;
+      } else if (!ArgumentSelection.isExposed(input)) {
+        throw consumed(typeOf(input));
       }
+      hazards.report(
+          method, RepetitionLog.LOG.inputExposed(RepetitionLog.nameOf(method), typeOf(input)));
     }
     resetCaller();
     for (Part part : recording.snapshot.changedParts()) {
-      Place place = part.place();
+      boolean byTwoThreads = requireNonNull(uses.get(new PartKey(part))).byTwoThreads;
+      // The immutable object of a library may cache its hash code or a view in a plain field.
       if (part.reset() == null
-          || place.shared()
-          || requireNonNull(uses.get(new PartKey(part))).byTwoThreads
-          || recording.effects.can(
-              Action.CHANGE_UNDER_LOCK, place.source(), place.object(), part.field())) {
+          || part.place().shared()
+          || ArgumentSelection.isChangedUnderLock(part)
+          || (byTwoThreads && !recording.isFieldOfLibrary(part))) {
         hazards.report(
             method,
-            RepetitionLog.LOG.sharedArgumentChanged(
-                RepetitionLog.nameOf(method), place.object().getClass().getTypeName()));
-      } else {
+            RepetitionLog.LOG.sharedArgumentChanged(RepetitionLog.nameOf(method), typeOf(part)));
+      } else if (!byTwoThreads && part.changed().getAsBoolean()) {
         reset(part);
       }
     }
+    recording.checkOmittedObjects();
+  }
+
+  private static String typeOf(Part part) {
+    return part.place().object().getClass().getTypeName();
   }
 
   /** Rolls back a calling entity that has passed its own instance, because the unit has failed. */
@@ -205,7 +190,7 @@ final class OriginalArguments implements AutoCloseable {
     try {
       Optional.ofNullable(part.reset()).ifPresent(Runnable::run);
     } catch (UnsupportedOperationException view) {
-      throw consumed(part.place().object().getClass().getTypeName());
+      throw consumed(typeOf(part));
     }
   }
 
@@ -214,52 +199,79 @@ final class OriginalArguments implements AutoCloseable {
   }
 
   /** A snapshot of what the method can change. */
-  private final class Recording implements ObjectSnapshot.Selection {
+  private final class Recording {
 
-    final MethodEffects effects;
-    final ObjectSnapshot snapshot = new ObjectSnapshot(this);
-    final Map<Class<?>, Boolean> own = new HashMap<>();
+    final ObjectSnapshot snapshot;
 
     /** That of the calling child, if the arguments lead to it. */
     @Nullable
     Object instance;
 
-    private final ApplicationPackages application =
-        ApplicationPackages.of(List.of(method.getDeclaringClass()));
+    private final CodeDecisions code;
+    private final Set<Class<?>> lambdas = new HashSet<>();
     private final @Nullable CallTransactions call = CallTransactions.current();
+    private final ArgumentSelection selection = new ArgumentSelection(
+        ApplicationClasses.of(method.getDeclaringClass()),
+        !Hazards.accepts(method, RepetitionLog.INPUT_EXPOSED));
+    private final Set<Sighting> sightings;
 
-    Recording(MethodEffects effects) {
-      this.effects = effects;
+    /** Whether the last survey has seen all objects. */
+    private boolean complete;
+
+    Recording(CodeDecisions code) {
+      this.code = code;
+      for (Object each : arguments) {
+        if (each != null && each.getClass().isHidden()) {
+          lambdas.add(each.getClass());
+        }
+      }
+      MethodEffects effects = effects(SAMPLE);
+      this.sightings = effects.sightings();
+      this.snapshot = selection.record(effects, arguments);
     }
 
-    @Override
-    public boolean isOwn(Class<?> type) {
-      return own.computeIfAbsent(type, application::contains);
+    /** An object of a new class can bring further code, and so lead to further objects. */
+    private MethodEffects effects(int allowance) {
+      Set<Sighting> further = Set.of();
+      while (true) {
+        MethodEffects effects = code.effectsOf(method, lambdas, further);
+        ArgumentSurvey survey =
+            new ArgumentSurvey(allowance, selection::hasElements, this::met).of(effects, arguments);
+        further = survey.newClasses;
+        if (further.isEmpty()) {
+          complete = survey.isComplete();
+          return effects;
+        }
+      }
     }
 
-    @Override
-    public boolean follows(Field field) {
-      return effects.follows(field);
-    }
-
-    @Override
-    public boolean remembers(Object source, Object object, @Nullable Field field) {
-      String name = field == null ? "" : field.getName();
-      return effects.can(Action.CHANGE, source, object, name)
-          || effects.can(Action.CHANGE_UNDER_LOCK, source, object, name);
-    }
-
-    @Override
-    public boolean isConsumed(Object source, Object object) {
-      return effects.can(Action.ADVANCE, source, object, "")
-          && !effects.can(Action.REWIND, source, object, "")
-          && ObjectKinds.isCursor(object.getClass(), !isOwn(object.getClass()));
-    }
-
-    @Override
-    public void metBean(Object bean) {
+    private void met(Object bean) {
       if (call != null && call.owns(bean)) {
         instance = bean;
+      }
+    }
+
+    boolean isFieldOfLibrary(Part part) {
+      return part.field() != null && selection.isOfLibrary(part.field().getDeclaringClass());
+    }
+
+    /** Refuses the repetition if an object beyond the sample has brought code that changes more than was recorded. */
+    void checkOmittedObjects() {
+      if (complete) {
+        return;
+      }
+      Set<PartKey> recorded = new HashSet<>(uses.keySet());
+      snapshot.inputs.forEach(input -> recorded.add(new PartKey(input)));
+      MethodEffects effects = effects(Integer.MAX_VALUE);
+      if (!effects.sightings().equals(sightings)) {
+        ObjectSnapshot whole = selection.record(effects, arguments);
+        for (Part part :
+            Stream.concat(whole.inputs.stream(), whole.parts.stream()).toList()) {
+          if (!recorded.contains(new PartKey(part))) {
+            complete = false;
+            throw consumed(typeOf(part));
+          }
+        }
       }
     }
   }

@@ -10,12 +10,15 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 8610 to 8619. */
+/** Ids 8610 to 8639. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface RepetitionLog extends BasicLogger {
 
   RepetitionLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), RepetitionLog.class, "io.supervised.cdi");
+
+  /** A method that accepts this message says that the code which the node cannot follow only reads. */
+  String INPUT_EXPOSED = "SUPV08620";
 
   static String nameOf(Method method) {
     return method.getDeclaringClass().getName() + "." + method.getName() + "()";
@@ -81,4 +84,11 @@ interface RepetitionLog extends BasicLogger {
           "%s has returned after its @Timeout, and its fallback has made changes too, so both are rolled back."
               + " Let the InterruptedException pass, or restore the interrupt flag")
   IllegalStateException interruptCaught(String method);
+
+  @Message(
+      id = 8620,
+      value =
+          "%s runs again after it has passed its arguments to code that the node cannot follow, which may have consumed"
+              + " the %s in them. Pass that code only what it needs, or add @AcceptUnsafe if it changes nothing")
+  String inputExposed(String method, String type);
 }

@@ -43,10 +43,10 @@ public class UnitInterceptor implements Serializable {
         : units.begin(invocation, invocation::proceed);
   }
 
-  private static @Nullable Object runInEntity(
+  private @Nullable Object runInEntity(
       @Nullable UnitScope unit, Method method, InvocationContext invocation) throws Exception {
     if (unit != null) {
-      ForkingUnits.admitThreadsOf(method);
+      units.admitThreadsOf(method);
       return unit.nest(true, method, invocation::proceed);
     } else if (method.isAnnotationPresent(UnitOfWork.class)) {
       throw UnitLog.LOG.selfInvocation(method.getName());

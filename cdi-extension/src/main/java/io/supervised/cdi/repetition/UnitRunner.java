@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.OutcomeUnknownException;
 import io.supervised.cdi.hazard.ApplicationCode;
+import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.cdi.transaction.KeyedUnit;
 import io.supervised.cdi.transaction.KeyedUnits;
 import io.supervised.engine.ClusterSupervisor;
@@ -32,7 +33,7 @@ final class UnitRunner implements Serializable {
 
   private transient volatile @Nullable ClusterSupervisor supervisor;
   private transient volatile @Nullable KeyedUnits keyedUnits;
-  private transient volatile @Nullable ApplicationCode code;
+  private transient volatile @Nullable CodeDecisions code;
 
   /** Rolls a unit back whose method has returned a failed future. */
   @SuppressWarnings("serial") // never leaves this class
@@ -91,11 +92,18 @@ final class UnitRunner implements Serializable {
   /** Runs the body in the current unit, unless its idempotency key has committed. */
   @Nullable
   Object runOnce(InvocationContext invocation, Callable<@Nullable Object> body) throws Exception {
-    ForkingUnits.admitThreadsOf(invocation.getMethod());
+    admitThreadsOf(invocation.getMethod());
     checkStreams(invocation);
     Optional<KeyedUnit> keyed =
         keyedUnits().find(supervisor(), invocation.getTarget().getClass(), invocation.getMethod());
     return keyed.isEmpty() ? body.call() : keyed.get().run(invocation.getParameters(), body);
+  }
+
+  /** Lets the threads of a method that calls entities on them join the current unit. */
+  void admitThreadsOf(Method unit) {
+    if (code().startsThreads(unit)) {
+      requireNonNull(UnitScope.current()).admitOtherThreads();
+    }
   }
 
   /** The deployment cannot know whether an argument will be a parallel stream. */
@@ -111,8 +119,8 @@ final class UnitRunner implements Serializable {
     }
   }
 
-  ApplicationCode code() {
-    ApplicationCode found = code;
+  CodeDecisions code() {
+    CodeDecisions found = code;
     if (found == null) {
       found = container.createInstance().select(ApplicationCode.class).get();
       code = found;

@@ -3,20 +3,25 @@ package io.supervised.cdi.repetition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.AcceptUnsafe;
 import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.engine.base.problem.Hazards;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Calendar;
+import java.util.Collections;
 import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
@@ -25,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -88,6 +94,8 @@ class OriginalArgumentsTest {
     static final List<Consumer<Order>> ALL = List.of(order -> order.notes.add("checked"));
 
     static final ThreadLocal<Order> CURRENT = new ThreadLocal<>();
+
+    static Consumer<Object> display = value -> {};
 
     static void payCurrent() {
       CURRENT.get().pay();
@@ -204,6 +212,34 @@ class OriginalArgumentsTest {
 
     boolean rewind(Matcher words) {
       return words.reset().find();
+    }
+
+    void payThroughReflection(Order order) throws ReflectiveOperationException {
+      Order.class.getDeclaredMethod("pay").invoke(order);
+    }
+
+    void payThroughReflectionUnderLock(Order order) throws ReflectiveOperationException {
+      synchronized (this) {
+        Order.class.getDeclaredMethod("pay").invoke(order);
+      }
+    }
+
+    void show(Object value) {
+      Rules.display.accept(value);
+    }
+
+    @AcceptUnsafe("SUPV08620")
+    void showOnly(Object value) {
+      Rules.display.accept(value);
+    }
+
+    void write(StringWriter text, ByteArrayOutputStream bytes, CompletableFuture<Order> order) {
+      new PrintWriter(text).append("paid").flush();
+      bytes.write(order.join().open);
+    }
+
+    void payLater(CompletableFuture<Order> order) {
+      order.join().pay();
     }
 
     String lookAt(Matcher words, Random random) {
@@ -334,6 +370,53 @@ class OriginalArgumentsTest {
     assertThatThrownBy(() -> repeat("advance", words)).hasMessageStartingWith("SUPV08610");
     assertThatThrownBy(() -> repeat("wrap", new StringReader("tea")))
         .hasMessageStartingWith("SUPV08610");
+  }
+
+  @Test
+  void all_that_reaches_code_which_cannot_be_followed_is_reset_or_refused() {
+    repeat("payThroughReflection", order);
+    assertThat(order.open).isEqualTo(10);
+
+    assertThatThrownBy(() -> repeat("payThroughReflectionUnderLock", order))
+        .hasMessageStartingWith("SUPV08611");
+    assertThatThrownBy(() -> repeat("show", new StringReader("tea")))
+        .hasMessageStartingWith("SUPV08610");
+    assertThatThrownBy(() -> repeat("show", List.of(new StringReader("tea"))))
+        .hasMessageStartingWith("SUPV08620");
+  }
+
+  @Test
+  void a_method_can_declare_that_such_code_only_reads() {
+    repeat(order::pay, "showOnly", List.of(order, new StringReader("tea")));
+
+    assertThat(order.open).isEqualTo(9);
+  }
+
+  @Test
+  void writers_in_memory_are_reset_and_the_value_of_a_future_is_watched() {
+    StringWriter text = new StringWriter().append("tea ");
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    CompletableFuture<Order> future = CompletableFuture.completedFuture(order);
+
+    repeat("write", text, bytes, future);
+
+    assertThat(text).hasToString("tea ");
+    assertThat(bytes.size()).isZero();
+    assertThatThrownBy(() -> repeat("payLater", future)).hasMessageStartingWith("SUPV08611");
+  }
+
+  record Glance() implements Command {
+    @Override
+    public void execute() {}
+  }
+
+  @Test
+  void a_change_by_a_class_that_first_appears_late_in_a_large_list_is_refused() {
+    List<Command> commands = new ArrayList<>(Collections.nCopies(5_000, new Glance()));
+    repeat("execute", commands);
+    commands.add(new Payment(order));
+
+    assertThatThrownBy(() -> repeat("execute", commands)).hasMessageStartingWith("SUPV08610");
   }
 
   @Test

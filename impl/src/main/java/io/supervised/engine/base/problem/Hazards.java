@@ -60,6 +60,15 @@ public final class Hazards {
     }
   }
 
+  /** As {@link #warn}, but a strict node throws an {@link IllegalStateException} with the message instead. */
+  public void warnUnlessStrict(Executable place, String message) {
+    if (strict) {
+      report(place, message);
+    } else {
+      warn(place, message);
+    }
+  }
+
   /** As {@link #report}, for a difference between two releases. A strict node throws the given refusal. */
   public void reportMismatch(String message, Function<String, RuntimeException> refusal) {
     report("release-mismatch", message, refusal);

@@ -10,8 +10,15 @@ import java.util.Set;
  * @param operands the possible origins of each operand, beginning with the receiver if there is one. A lambda or method
  *     reference has only the operands that it captures.
  * @param caught whether the method can return normally after an exception of the instruction
+ * @param factory for a lambda, the descriptor of the captured types and its interface; otherwise empty
  */
-public record MemberUse(Step step, List<Set<Step>> operands, boolean caught) {
+public record MemberUse(Step step, List<Set<Step>> operands, boolean caught, String factory) {
+
+  /** The member of a step that creates an array. */
+  public static final String ARRAY = "[";
+
+  /** The member of a step that creates an array with further arrays in it. */
+  public static final String ARRAYS = "[[";
 
   /** What an instruction does. */
   public enum Kind {
@@ -33,6 +40,7 @@ public record MemberUse(Step step, List<Set<Step>> operands, boolean caught) {
     RETURN,
     /** Loads 0 or false. */
     ZERO,
+    /** As a use, it assigns a static field, or is a dynamic call such as a concatenation, which has no member. */
     OTHER
   }
 

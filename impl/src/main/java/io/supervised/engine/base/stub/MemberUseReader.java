@@ -94,24 +94,32 @@ public final class MemberUseReader {
       Frame<SourceValue> frame = frames[index];
       AbstractInsnNode at = method.instructions.get(index);
       Step step = stepOf(at);
-      if (frame != null
-          && step.kind() != Kind.OTHER
-          && step.kind() != Kind.NEW
-          && step.kind() != Kind.ZERO) {
+      if (frame != null && isUse(at, step.kind())) {
         List<Set<Step>> operands = IntStream.range(
                 frame.getStackSize() - operandsOf(at), frame.getStackSize())
             .mapToObj(slot -> frame.getStack(slot).insns.stream().map(this::stepOf))
             .map(origins -> origins.collect(Collectors.toSet()))
             .toList();
-        uses.add(new MemberUse(step, operands, isCaught(index)));
+        String factory = step.kind() == Kind.LAMBDA ? ((InvokeDynamicInsnNode) at).desc : "";
+        uses.add(new MemberUse(step, operands, isCaught(index), factory));
       }
     }
     return uses;
   }
 
+  private static boolean isUse(AbstractInsnNode at, Kind kind) {
+    return kind == Kind.OTHER
+        ? at.getOpcode() == Opcodes.PUTSTATIC || at instanceof InvokeDynamicInsnNode
+        : kind != Kind.NEW && kind != Kind.ZERO;
+  }
+
   private Step stepOf(AbstractInsnNode at) {
     Kind kind = switch (at.getOpcode()) {
-      case Opcodes.NEW, Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.ACONST_NULL -> Kind.NEW;
+      case Opcodes.NEW,
+          Opcodes.NEWARRAY,
+          Opcodes.ANEWARRAY,
+          Opcodes.MULTIANEWARRAY,
+          Opcodes.ACONST_NULL -> Kind.NEW;
       case Opcodes.ICONST_0 -> Kind.ZERO;
       case Opcodes.GETFIELD -> Kind.READ;
       case Opcodes.PUTFIELD -> Kind.WRITE;
@@ -138,6 +146,8 @@ public final class MemberUseReader {
       case Opcodes.AALOAD -> new Step(Kind.CALL, "", "get", index);
       case Opcodes.MONITORENTER -> new Step(Kind.CALL, "", "lock", index);
       case Opcodes.NEW -> new Step(kind, ((TypeInsnNode) at).desc, "", index);
+      case Opcodes.NEWARRAY, Opcodes.ANEWARRAY -> new Step(kind, "", MemberUse.ARRAY, index);
+      case Opcodes.MULTIANEWARRAY -> new Step(kind, "", MemberUse.ARRAYS, index);
       default -> new Step(kind, "", "", index);
     };
   }

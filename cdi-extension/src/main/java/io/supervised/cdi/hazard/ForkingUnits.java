@@ -1,8 +1,5 @@
-package io.supervised.cdi.repetition;
+package io.supervised.cdi.hazard;
 
-import static java.util.Objects.requireNonNull;
-
-import io.supervised.engine.feature.unit.UnitScope;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,10 +20,7 @@ public final class ForkingUnits {
     BY_CLASS.get(unit.getDeclaringClass()).add(unit);
   }
 
-  /** Lets the threads of such a method join the current unit. */
-  static void admitThreadsOf(Method unit) {
-    if (BY_CLASS.get(unit.getDeclaringClass()).contains(unit)) {
-      requireNonNull(UnitScope.current()).admitOtherThreads();
-    }
+  static boolean contains(Method unit) {
+    return BY_CLASS.get(unit.getDeclaringClass()).contains(unit);
   }
 }

@@ -1,0 +1,173 @@
+package io.supervised.cdi.repetition;
+
+import io.supervised.cdi.hazard.ApplicationClasses;
+import io.supervised.cdi.hazard.MethodEffects;
+import io.supervised.cdi.hazard.ObjectKinds;
+import io.supervised.cdi.hazard.Route;
+import io.supervised.cdi.hazard.Route.Action;
+import io.supervised.cdi.repetition.ObjectSnapshot.Part;
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects what a method can change in its arguments: the parts that its code writes, and all within an object that it
+ * exposes to other code. The resources and thread-safe objects of libraries are omitted, because those change their
+ * caches and counters whenever they are used. Not thread-safe.
+ */
+final class ArgumentSelection implements ObjectSnapshot.Selection {
+
+  private final ApplicationClasses application;
+  private final boolean withExposed;
+  private final Map<Class<?>, Boolean> own = new HashMap<>();
+
+  /**
+   * How the method reaches an object.
+   *
+   * @param route null if the object is exposed
+   * @param locked whether it is exposed in a method that takes a lock
+   * @param inLibrary whether the last object on the way that is not the JDK's is a library's
+   */
+  private record Position(@Nullable Route route, boolean locked, boolean inLibrary) {}
+
+  /** Without {@code withExposed}, the code that cannot be followed counts as reading. */
+  ArgumentSelection(ApplicationClasses application, boolean withExposed) {
+    this.application = application;
+    this.withExposed = withExposed;
+  }
+
+  ObjectSnapshot record(MethodEffects effects, @Nullable Object[] arguments) {
+    ObjectSnapshot snapshot = new ObjectSnapshot(this);
+    for (int at = 0; at < arguments.length; at++) {
+      Route route = effects.parameters().get(at);
+      if (route.leadsToEffect()) {
+        snapshot.add(new Position(route, false, false), arguments[at]);
+      }
+    }
+    return snapshot;
+  }
+
+  /** Whether only code that cannot be followed may change a part. */
+  static boolean isExposed(Part part) {
+    return ((Position) part.place().source()).route() == null;
+  }
+
+  static boolean isChangedUnderLock(Part part) {
+    Position position = (Position) part.place().source();
+    return position.route() == null
+        ? position.locked()
+        : position.route().can(Action.CHANGE_UNDER_LOCK, part.place().object(), part.field());
+  }
+
+  /** The functions and records of other archives are plain enough to count as the application's. */
+  @Override
+  public boolean isOwn(Class<?> type) {
+    return !ObjectKinds.isOfJdk(type)
+        && own.computeIfAbsent(
+            type,
+            first -> application.contains(type)
+                || (!ObjectKinds.isContainer(type)
+                    && (type.isHidden() || type.isAnonymousClass() || type.isRecord())));
+  }
+
+  boolean isOfLibrary(Class<?> type) {
+    return !type.isArray() && !ObjectKinds.isOfJdk(type) && !isOwn(type);
+  }
+
+  /** The application's own containers have their elements in fields, and may load them when they are read. */
+  boolean hasElements(Class<?> type) {
+    return type.isArray() || !isOwn(type) || ObjectKinds.inheritsElements(type);
+  }
+
+  @Override
+  public boolean enters(Object source, Object object) {
+    Position position = (Position) source;
+    Class<?> type = object.getClass();
+    if (isOwn(type)) {
+      return !position.inLibrary() || application.contains(type) || !ObjectKinds.isThreadSafe(type);
+    } else if (position.inLibrary() && ObjectKinds.isThreadSafe(type)) {
+      return false;
+    }
+    return !isOfLibrary(type)
+        || !(position.route() == null ? ObjectKinds.isService(type) : ObjectKinds.isResource(type));
+  }
+
+  @Override
+  public @Nullable Object sourceWithin(Object source, Object object, @Nullable Field field) {
+    Position position = (Position) source;
+    Class<?> type = object.getClass();
+    if (!isAccessible(position, type, field)
+        || (field != null && isOfLibrary(type) && ObjectKinds.isThreadSafe(type))) {
+      return null;
+    }
+    boolean inLibrary = field == null
+        ? position.inLibrary()
+        : !application.contains(type) && (position.inLibrary() || isOfLibrary(type));
+    if (position.route() == null) {
+      return new Position(null, position.locked(), inLibrary);
+    }
+    Route next = position.route().through(field);
+    return next == null || !next.leadsToEffect() ? null : new Position(next, false, inLibrary);
+  }
+
+  /** The exposed container of a library is read and reset through its methods alone. */
+  private boolean isAccessible(Position position, Class<?> type, @Nullable Field field) {
+    return field == null
+        ? hasElements(type)
+        : position.route() != null || !isOfLibrary(type) || !ObjectKinds.isContainer(type);
+  }
+
+  @Override
+  public @Nullable Object furtherSource(Object source, Object object) {
+    Position position = (Position) source;
+    Route route = position.route();
+    if (route == null || !withExposed) {
+      return null;
+    }
+    boolean locked = route.can(Action.EXPOSE_UNDER_LOCK, object, null);
+    return locked || route.can(Action.EXPOSE, object, null)
+        ? new Position(null, locked, position.inLibrary())
+        : null;
+  }
+
+  @Override
+  public boolean sharesCaptured(Object source, Object object) {
+    Class<?> type = object.getClass();
+    return application.contains(type) || (isOwn(type) && !((Position) source).inLibrary());
+  }
+
+  @Override
+  public boolean remembers(Object source, Object object, @Nullable Field field) {
+    Position position = (Position) source;
+    Class<?> type = object.getClass();
+    Route route = position.route();
+    if (route == null) {
+      return isAccessible(position, type, field);
+    }
+    boolean onlyUnderLock = field != null && isOfLibrary(type) && ObjectKinds.isThreadSafe(type);
+    return ((!onlyUnderLock && route.can(Action.CHANGE, object, field))
+            || route.can(Action.CHANGE_UNDER_LOCK, object, field))
+        && isAccessible(position, type, field);
+  }
+
+  @Override
+  public boolean remembersOrder(Object source, Object object) {
+    Route route = ((Position) source).route();
+    return route != null
+        && object instanceof LinkedHashMap
+        && route.can(Action.REORDER, object, null);
+  }
+
+  @Override
+  public boolean isConsumed(Object source, Object object) {
+    Position position = (Position) source;
+    Route route = position.route();
+    Class<?> type = object.getClass();
+    return ObjectKinds.isCursor(type)
+        && (route == null
+            ? !isOwn(type) || ObjectKinds.inheritsElements(type)
+            : route.can(Action.ADVANCE, object, null) && !route.can(Action.REWIND, object, null));
+  }
+}
