@@ -197,6 +197,41 @@ class TimeLimitTest {
     }
   }
 
+  @Supervised
+  static class Archive {
+    static final CountDownLatch ANSWER = new CountDownLatch(1);
+
+    void store() {
+      try {
+        ANSWER.await();
+        eventsOf("archive").add("stored");
+      } catch (InterruptedException stop) {
+        eventsOf("archive").add("interrupted");
+        throw new IllegalStateException(stop);
+      }
+    }
+
+    void ping() {}
+  }
+
+  @Supervised(onDemand = true)
+  static class Archiver {
+    @Inject
+    Archive archive;
+
+    @Every(value = "1h", initialDelay = "0s")
+    @TimeLimit("500ms")
+    void archive() {
+      try {
+        archive.store();
+      } finally {
+        eventsOf("archiver").add("ended");
+      }
+    }
+
+    void begin() {}
+  }
+
   @BeforeAll
   static void start() {
     application = Application.start(
@@ -206,7 +241,9 @@ class TimeLimitTest {
         StuckExporter.class,
         PlainPoller.class,
         StuckPoller.class,
-        Unhurried.class);
+        Unhurried.class,
+        Archive.class,
+        Archiver.class);
   }
 
   @AfterAll
@@ -280,6 +317,18 @@ class TimeLimitTest {
     if (conduct == Conduct.THROWS_INTERRUPT || conduct == Conduct.SWALLOWS_INTERRUPT) {
       assertThat(eventsOf(name)).doesNotContain("CRASH", "RESTART");
     }
+  }
+
+  @Test
+  void the_limit_of_a_caller_does_not_interrupt_another_child_of_its_node() {
+    application.get(Archive.class).ping();
+    child(Archiver.class, "archiver").cast(Archiver::begin);
+    await().atMost(SOON).until(() -> eventsOf("archiver").contains("ended"));
+
+    Archive.ANSWER.countDown();
+
+    application.get(Archive.class).ping();
+    assertThat(eventsOf("archive")).doesNotContain("interrupted");
   }
 
   @Test

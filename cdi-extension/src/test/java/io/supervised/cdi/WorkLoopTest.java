@@ -9,6 +9,7 @@ import io.supervised.AfterRestore;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
+import io.supervised.DeliveryPolicy;
 import io.supervised.Durability;
 import io.supervised.Every;
 import io.supervised.Keep;
@@ -18,6 +19,8 @@ import io.supervised.Restart;
 import io.supervised.Run;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.Undeliverable;
+import io.supervised.engine.child.activation.LiveChild;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -244,6 +247,64 @@ class WorkLoopTest {
     void call() {}
   }
 
+  /** Replaces its broken connection by a restart, and reports the failure. */
+  @Supervised(autoStart = false)
+  @DeliveryPolicy(maxAttempts = 2, backoff = "1ms")
+  static class Recycling {
+    @Inject
+    ChildContext self;
+
+    @Inject
+    Supervisor supervisor;
+
+    void remind() {
+      self.remind("purge", Duration.ZERO, new Purge());
+    }
+
+    @Receive
+    void on(Purge purge) throws IOException {
+      eventsOf(self.name()).add("attempt");
+      supervisor.restartChild(self.name());
+      throw new IOException("the connection is broken");
+    }
+
+    @Undeliverable
+    void givenUp(Purge purge, Throwable cause) {
+      eventsOf(self.name()).add("given up");
+    }
+  }
+
+  /** Its timer makes the loop crash, and then completes. */
+  @Supervised(autoStart = false)
+  static class Watchdog {
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    @Inject
+    ChildContext self;
+
+    @Keep
+    private int checks;
+
+    @Run
+    void read() throws InterruptedException, IOException {
+      closed.await();
+      throw new IOException("the connection is closed");
+    }
+
+    @Every(value = "1h", initialDelay = "0s")
+    void check() {
+      checks++;
+      eventsOf(self.name()).add("checked");
+      closed.countDown();
+      await().atMost(SOON).until(() -> !((LiveChild) self).isRunning());
+    }
+
+    @ReadOnly
+    int checks() {
+      return checks;
+    }
+  }
+
   @BeforeAll
   static void start() {
     application = Application.start(
@@ -255,7 +316,9 @@ class WorkLoopTest {
         Consumer.class,
         Listener.class,
         Disconnected.class,
-        Prompt.class);
+        Prompt.class,
+        Recycling.class,
+        Watchdog.class);
     supervisor = application.get(Supervisor.class);
   }
 
@@ -352,6 +415,23 @@ class WorkLoopTest {
 
     await().atMost(SOON).until(() -> eventsOf("disconnected").contains(true));
     supervisor.terminateChild("disconnected");
+  }
+
+  @Test
+  void a_reminder_that_restarts_its_child_and_then_fails_uses_up_its_attempts() {
+    start(Recycling.class, "recycling").run(Recycling::remind);
+
+    awaitEvents("recycling", "attempt", "attempt", "given up");
+  }
+
+  @Test
+  void a_timer_that_completes_after_the_crash_of_the_loop_is_not_repeated() {
+    Child<Watchdog> watchdog = start(Watchdog.class, "watchdog");
+    await().atMost(SOON).until(() -> !eventsOf("watchdog").isEmpty());
+
+    assertThat(watchdog.call(Watchdog::checks)).isZero();
+    supervisor.terminateChild("watchdog");
+    assertThat(eventsOf("watchdog")).containsExactly("checked");
   }
 
   @Test

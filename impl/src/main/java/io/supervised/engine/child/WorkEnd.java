@@ -23,17 +23,23 @@ public enum WorkEnd {
   /** The work has thrown or exceeded its time limit. That uses up an attempt, and its policy sets the next due time. */
   OWN_FAILURE;
 
-  /**
-   * Classifies the end of work that has not succeeded.
-   *
-   * @param reason why its activation stops; null if it does not
-   * @param causedByWork whether the work itself has ended the activation
-   */
-  public static WorkEnd of(@Nullable StopReason reason, boolean causedByWork) {
-    if (reason == null || causedByWork) {
-      return OWN_FAILURE;
-    }
+  /** The rule for the work that is running when its activation stops. */
+  public static WorkEnd ofStop(StopReason reason) {
     return reason == StopReason.QUORUM_LOSS ? LEASE_LOSS : STOP;
+  }
+
+  /**
+   * Classifies the end of work that has not succeeded. A restart withdraws nothing that the work needs, and the work may have asked for
+   * it, so a restart excuses only work that it has reached. Any other would be repeated without end.
+   *
+   * @param reason why its activation stops; null if it does not, or if the work itself has ended it
+   * @param reached whether the work was interrupted, or has asked whether its child stops
+   */
+  public static WorkEnd ofFailure(@Nullable StopReason reason, boolean reached) {
+    boolean restarts = reason == StopReason.RESTART
+        || reason == StopReason.CRASH
+        || reason == StopReason.COMPLETION;
+    return reason == null || (restarts && !reached) ? OWN_FAILURE : ofStop(reason);
   }
 
   /**

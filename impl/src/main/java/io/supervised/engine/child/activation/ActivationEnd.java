@@ -1,5 +1,8 @@
 package io.supervised.engine.child.activation;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import io.supervised.ClusterNode;
 import io.supervised.StateUnavailableException;
 import io.supervised.StopReason;
@@ -18,7 +21,6 @@ import io.supervised.engine.child.mailbox.Delivery;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +65,9 @@ final class ActivationEnd implements CommitContext.Ending {
   /** Whether the call or work that has the turn has begun the end. */
   private volatile boolean endedByTurn;
 
+  /** Whether code other than the work loop has learned of the stop. */
+  private volatile boolean noticed;
+
   /** Whether a thread of its own destroys the instance, and then completes the end. */
   private boolean abandoned;
 
@@ -73,7 +78,7 @@ final class ActivationEnd implements CommitContext.Ending {
   private PendingWork work = PendingWork.NONE;
   private long activeSince;
   private @Nullable Thread worker;
-  private @Nullable InterruptibleTask loop;
+  private volatile @Nullable InterruptibleTask loop;
   private @Nullable StopTimeout limit; // set when the end begins
 
   /** Creates the tracker for a child that has not started yet. */
@@ -124,12 +129,24 @@ final class ActivationEnd implements CommitContext.Ending {
 
   /** How to treat the work that has the turn, if it fails now. */
   WorkEnd workEnd() {
-    return WorkEnd.of(stopReason(), endedByTurn);
+    return WorkEnd.ofFailure(endedByTurn ? null : stopReason(), timedOut || noticed);
   }
 
-  /** Whether the child's code is to learn of a stop that is not requested yet. A loop without a grace period serves the last calls. */
+  /** Whether this thread is to learn of a stop that is not requested yet. A loop without a grace period serves the last calls. */
   boolean isStopVisible() {
-    return leaseLost || (announced && host.stopsGracefully(child.bean()));
+    return leaseLost || (announced && (host.stopsGracefully(child.bean()) || isInBackgroundWork()));
+  }
+
+  /** Records that the child's code on this thread has learned of the stop. */
+  void noteNoticed() {
+    InterruptibleTask running = loop;
+    if (running == null || running.thread() != Thread.currentThread()) {
+      noticed = true;
+    }
+  }
+
+  private boolean isInBackgroundWork() {
+    return child.calls().running().current().map(Delivery::background).isPresent();
   }
 
   boolean hasLostLease() {
@@ -259,7 +276,7 @@ final class ActivationEnd implements CommitContext.Ending {
 
   /** Interrupts the background work that gets no grace period. */
   private void interruptWork() {
-    WorkEnd rule = WorkEnd.of(stopReason(), false);
+    WorkEnd rule = WorkEnd.ofStop(requireNonNull(stopReason()));
     if (rule.interruptsAtOnce(host.stopsGracefully(child.bean()))) {
       interruptLoop();
     }
@@ -285,9 +302,7 @@ final class ActivationEnd implements CommitContext.Ending {
    */
   @Override
   public void crash(Throwable thrown) {
-    boolean isBackground =
-        child.calls().running().current().map(Delivery::background).isPresent();
-    if (workEnd().isFailure() || !(isBackground || leaseLost)) {
+    if (workEnd().isFailure() || !(leaseLost || isInBackgroundWork())) {
       crashByCall(thrown, plan().stopTimeout(), hasTurn(), ChildLog.LOG::callCrashed);
     } else if (beginEnd(ExitReason.ASKED, null, plan().stopTimeout(), false)) {
       finishAsync(); // it has only reacted to the stop, but the instance may be inconsistent
@@ -348,11 +363,9 @@ final class ActivationEnd implements CommitContext.Ending {
 
   /** Handles the return or the exception of the work loop. */
   void loopEnded(@Nullable Throwable thrown) {
-    if (child.isTerminating()) {
-      return; // the activation has yet to deliver its outbox
-    }
-    if (isStopVisible()) {
-      return; // the stop request follows
+    if (child.isTerminating() || isStopVisible()) {
+      return; // a stop request follows, after the outbox is delivered or the running calls have
+      // ended
     }
     ExitReason own = thrown == null ? ExitReason.NORMAL : ExitReason.CRASHED;
     ExitReason how = child.hasRunPermit() ? own : ExitReason.ASKED;
@@ -379,7 +392,7 @@ final class ActivationEnd implements CommitContext.Ending {
     }
     endedByTurn = byTurn && stopReason() == null;
     reason = switch (how) {
-      case ASKED -> Objects.requireNonNullElse(stopReason(), StopReason.RESTART);
+      case ASKED -> requireNonNullElse(stopReason(), StopReason.RESTART);
       case NORMAL -> StopReason.COMPLETION;
       case NOT_TRIED, RELOADED -> StopReason.RESTART;
       case CRASHED, CRASHED_BY_CALL -> StopReason.CRASH;
@@ -583,7 +596,8 @@ final class ActivationEnd implements CommitContext.Ending {
   }
 
   private KeptSchedule keptSchedule(long activeMillis) {
-    // A child that restarts while its segment closes would begin its overdue work only to be stopped.
+    // A child that restarts while its segment closes would begin its overdue work only to be
+    // stopped.
     if (announced || reason == StopReason.PASSIVATION || child.isTerminating()) {
       return KeptSchedule.NONE;
     }

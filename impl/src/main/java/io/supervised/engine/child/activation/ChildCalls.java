@@ -157,7 +157,7 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
 
   private boolean mayRunOnThisThread() {
     Instance instance = child.callable();
-    return instance == null || instance.mayRunOnThisThread();
+    return instance == null || (!LimitedRun.isOnThisThread() && instance.mayRunOnThisThread());
   }
 
   private void dispatch(Delivery call) {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Applies a {@link io.supervised.TimeLimit} to one run of background work, on the thread that has created it. Thread-safe. */
 final class LimitedRun {
 
+  private static final ThreadLocal<Boolean> RUNNING = new ThreadLocal<>();
+
   private final LiveChild child;
   private final ChildThreads threads;
   private final CallMode mode;
@@ -41,6 +43,11 @@ final class LimitedRun {
     this.mode = mode;
     this.work = work;
     this.limit = limit;
+  }
+
+  /** Whether this thread may be interrupted at a time limit, so that it must not run the call of another child. */
+  static boolean isOnThisThread() {
+    return RUNNING.get() != null;
   }
 
   /** Runs a method. Any failure for its time limit appears as an exception of the method. */
@@ -84,6 +91,7 @@ final class LimitedRun {
   }
 
   private synchronized void begin() {
+    RUNNING.set(true);
     timer = threads.trySchedule(this::expire, limit.toMillis());
   }
 
@@ -111,6 +119,7 @@ final class LimitedRun {
 
   /** Returns whether the limit has expired. Its interrupt must not reach the commit, which records the failure. */
   private synchronized boolean end() {
+    RUNNING.remove();
     ended = true;
     if (timer != null) {
       timer.cancel(false);

@@ -142,20 +142,29 @@ public final class LiveChild implements EntityActivation, Movable {
 
   @Override
   public boolean isActive() {
-    return end.isStartingOrActive()
-        && !end.isStopVisible()
-        && hasRunPermit()
-        && !replicatedLedger().terminating();
+    if (end.isStartingOrActive() && !end.isStopVisible() && hasRunPermit()) {
+      return !replicatedLedger().terminating();
+    }
+    end.noteNoticed();
+    return false;
   }
 
   @Override
   public Optional<StopReason> stopReason() {
     StopReason reason = end.stopReason();
+    if (reason != null) {
+      end.noteNoticed();
+    }
     // An entity that has deleted itself may restart only to make way for its successor.
     return (reason == null || reason == StopReason.RESTART)
             && replicatedLedger().terminating()
         ? Optional.of(StopReason.TERMINATION)
         : Optional.ofNullable(reason);
+  }
+
+  @Override
+  public boolean isAboutToStop() {
+    return end.stopReason() != null;
   }
 
   @Override

@@ -13,9 +13,12 @@ import java.util.OptionalLong;
 /** Starts and runs the {@link Run} method of an activation. */
 record WorkLoop(LiveChild child, ChildHost host, LogContext log, Instance instance, Method method) {
 
+  /** The overdue work may itself be waiting for the loop. */
+  private static final Duration MAX_DELAY = Duration.ofSeconds(1);
+
   /**
-   * Starts the loop of an active child. A loop that crashes at once would never let a timer or reminder complete. It therefore waits, for
-   * the stop timeout at most, for the work that was due throughout an activation which it has crashed.
+   * Starts the loop of an active child. A loop that crashes at once would never let a timer or reminder complete. It therefore waits briefly for
+   * the work that was due throughout an activation which it has crashed.
    */
   void start() {
     OptionalLong crashed = child.plan().schedule().crashedLoopStart();
@@ -28,7 +31,7 @@ record WorkLoop(LiveChild child, ChildHost host, LogContext log, Instance instan
 
   private void startAfterWorkDueAt(long time, long waitingSince) {
     if (child.isRunning()
-        && System.nanoTime() - waitingSince < child.plan().stopTimeout().toNanos()
+        && System.nanoTime() - waitingSince < MAX_DELAY.toNanos()
         && hasWorkOverdueBy(Duration.ofNanos(host.timerClock().nanoTime() - time))) {
       var unused = host.threads()
           .trySchedule(() -> startAfterWorkDueAt(time, waitingSince), Backoff.BUSY.millis());

@@ -386,7 +386,7 @@ public final class ChildTimers {
     public void refuse(Refusal reason) {
       if (period == null) {
         scheduleAfter(Duration.ofMillis(Backoff.BUSY.millis()));
-      } else if (child.stopReason().isPresent() || reason == Refusal.NO_SUCH_CHILD) {
+      } else if (child.isAboutToStop() || reason == Refusal.NO_SUCH_CHILD) {
         enqueueAfter(Backoff.BUSY.millis());
       } else {
         scheduleAfter(period);

@@ -71,9 +71,9 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
     return child.workEnd().isFailure();
   }
 
-  /** Logs a failure unless the child is inactive: a crash is logged when the activation ends. */
+  /** Logs a failure unless the child stops: a crash is logged when the activation ends. */
   void logFailure(Throwable thrown) {
-    if (child.isActive()) {
+    if (!child.isAboutToStop()) {
       ChildLog.LOG.timerFailed(
           child.plan().name(), child.node(), child.token(), Thrown.printable(thrown));
     }

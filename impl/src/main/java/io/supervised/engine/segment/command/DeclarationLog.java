@@ -44,6 +44,12 @@ public interface DeclarationLog extends BasicLogger {
               + " bean requires. Choose a node that has them")
   IllegalArgumentException unfitTarget(String child, String node, String labels);
 
+  @Message(
+      id = 8825,
+      value = "Child '%s' cannot be moved, because the node labels of bean '%s' place it. Drain its"
+          + " node, or change the required or preferred labels of the bean")
+  IllegalArgumentException placedByLabels(String child, String bean);
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 8823,

@@ -45,6 +45,9 @@ public record MoveRules(
 
   private static void checkConstraint(String child, String where) {
     if (!mayMove(where)) {
+      ConstraintText.read(where).flatMap(FitLabels::beanIn).ifPresent(bean -> {
+        throw DeclarationLog.LOG.placedByLabels(child, bean);
+      });
       String text = ConstraintText.read(where).map(BeanLabels::text).orElse(where);
       throw OperationLog.LOG.boundByConstraint(child, text);
     }
