@@ -120,6 +120,11 @@ final class ProductionCluster implements AutoCloseable {
     Starting.holds(() -> admin.get("health/ready"));
   }
 
+  /** Separates all nodes from each other. They still reach the database, and answer requests. */
+  LoopbackPartition partition() {
+    return new LoopbackPartition(ports.transport(), ports.servers() - 1);
+  }
+
   Path war() {
     return production.war();
   }

@@ -9,6 +9,7 @@ import io.supervised.tck.application.web.bank.Purse;
 import io.supervised.tck.lifetime.ModuleProbe;
 import io.supervised.tck.shop.Checkout;
 import io.supervised.tck.shop.stopping.Tally;
+import io.supervised.tck.work.WorkServlet;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,9 +62,18 @@ final class ShopWar {
 
   /** An application that names the data source nowhere but in its settings. */
   static Path withoutPersistenceUnit(Path folder) throws IOException {
+    return packageOf(Tally.class, folder);
+  }
+
+  /** An application with loops, timers and long reminders. */
+  static Path backgroundWork(Path folder) throws IOException {
+    return packageOf(WorkServlet.class, folder);
+  }
+
+  private static Path packageOf(Class<?> member, Path folder) throws IOException {
     Path war = folder.resolve("shop.war");
     try (JarFileWriter out = new JarFileWriter(war)) {
-      ClassFiles.besides(Tally.class).addTo(out, CLASSES, file -> true);
+      ClassFiles.besides(member).addTo(out, CLASSES, file -> true);
       out.add(SETTINGS, ProductionGuide.block("Settings").getBytes(UTF_8));
       addLibraries(out);
     }
