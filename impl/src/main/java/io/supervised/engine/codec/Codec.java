@@ -176,11 +176,6 @@ public final class Codec {
     return thrownWriter.write(thrown, true);
   }
 
-  /** The formats that all members can read. */
-  public FormatGate formats() {
-    return context.formats();
-  }
-
   /** As {@link #encodeThrown}, without stack traces. */
   public byte[] encodeThrownWithoutStack(Throwable thrown) {
     return thrownWriter.write(thrown, false);

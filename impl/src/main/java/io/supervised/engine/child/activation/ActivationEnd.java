@@ -129,7 +129,7 @@ final class ActivationEnd implements CommitContext.Ending {
 
   /** How to treat the work that has the turn, if it fails now. */
   WorkEnd workEnd() {
-    return WorkEnd.ofFailure(endedByTurn ? null : stopReason(), timedOut || noticed);
+    return WorkEnd.ofFailure(endedByTurn ? null : stopReason(), hasInterrupted() || noticed);
   }
 
   /** Whether this thread is to learn of a stop that is not requested yet. A loop without a grace period serves the last calls. */
@@ -147,6 +147,11 @@ final class ActivationEnd implements CommitContext.Ending {
 
   private boolean isInBackgroundWork() {
     return child.calls().running().current().map(Delivery::background).isPresent();
+  }
+
+  /** Whether the grace period of the work that has the turn is over. */
+  boolean hasInterrupted() {
+    return timedOut || leaseLost;
   }
 
   boolean hasLostLease() {

@@ -82,18 +82,31 @@ final class CommittingInstance implements DeliveryContext {
     List<CommitParticipant> participants =
         host.participants().of(child, method, mode, call.participants());
     return new CallCommit(this, mode, receipt, participants)
-        .run(() -> child.calls().limitStage(method, mode, invoke(call)));
+        .run(() -> child.calls().limitStage(method, mode, invokeWithinLimit(call)));
   }
 
-  private @Nullable Object invoke(Invocation call)
+  private @Nullable Object invokeWithinLimit(Invocation call)
       throws IllegalAccessException, InvocationTargetException {
     Method method = call.method();
     Duration limit = child.bean().timeLimits().of(method);
-    if (limit == null || (call.delivery().hasCaller() && call.delivery().background() == null)) {
-      return current.invoke(method, call.arguments());
+    if (limit == null
+        || (call.delivery().background() == null && call.delivery().hasCaller())) {
+      return invokeMethod(call);
     }
     return new LimitedRun(child, host.threads(), call.mode(), method.getName() + "()", limit)
-        .invoke(() -> current.invoke(method, call.arguments()));
+        .invoke(() -> invokeMethod(call));
+  }
+
+  /** A handler that returns with the node's interrupt still pending has not dealt with it, and may have left its work undone. */
+  private @Nullable Object invokeMethod(Invocation call)
+      throws IllegalAccessException, InvocationTargetException {
+    Object result = current.invoke(call.method(), call.arguments());
+    if (call.delivery().background() == Delivery.Background.DELIVERY
+        && Thread.currentThread().isInterrupted()
+        && child.end().hasInterrupted()) {
+      throw new InvocationTargetException(new InterruptedException());
+    }
+    return result;
   }
 
   /** The entity was started for a unit of work, and any call creates it. */

@@ -44,6 +44,8 @@ final class Cell {
     OBEYS_INTERRUPT,
     /** It reports the interrupt as an unchecked exception, as many libraries do. */
     WRAPS_INTERRUPT,
+    /** It restores the interrupt status, and returns. */
+    SWALLOWS_INTERRUPT,
     IGNORES_INTERRUPT,
     FINISHES_WHEN_INACTIVE,
     THROWS_WHEN_INACTIVE
@@ -93,11 +95,13 @@ final class Cell {
       firstRun(self);
     } catch (InterruptedException stop) {
       interrupted = true;
-      if (conduct != Conduct.WRAPS_INTERRUPT) {
+      if (conduct == Conduct.OBEYS_INTERRUPT) {
         throw stop;
       }
       Thread.currentThread().interrupt();
-      throw new IllegalStateException(stop);
+      if (conduct != Conduct.SWALLOWS_INTERRUPT) {
+        throw new IllegalStateException(stop);
+      }
     } finally {
       running = false;
     }
@@ -109,7 +113,7 @@ final class Cell {
         release.await();
         throw new IllegalStateException("its own failure");
       }
-      case OBEYS_INTERRUPT, WRAPS_INTERRUPT -> release.await();
+      case OBEYS_INTERRUPT, WRAPS_INTERRUPT, SWALLOWS_INTERRUPT -> release.await();
       case IGNORES_INTERRUPT -> ignoreInterrupts();
       case FINISHES_WHEN_INACTIVE -> awaitInactive(self);
       case THROWS_WHEN_INACTIVE -> {

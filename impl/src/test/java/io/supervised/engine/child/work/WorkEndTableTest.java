@@ -193,7 +193,7 @@ class WorkEndTableTest {
 
   private static boolean needsInterrupt(Cell cell) {
     return switch (cell.conduct) {
-      case OBEYS_INTERRUPT, WRAPS_INTERRUPT, IGNORES_INTERRUPT -> true;
+      case OBEYS_INTERRUPT, WRAPS_INTERRUPT, SWALLOWS_INTERRUPT, IGNORES_INTERRUPT -> true;
       case THROWS, FINISHES_WHEN_INACTIVE, THROWS_WHEN_INACTIVE -> false;
     };
   }
