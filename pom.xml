@@ -326,6 +326,13 @@
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
               <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+              <!-- japicmp takes an annotation element with a default for an abstract method -->
+              <excludes>
+                <exclude>io.supervised.Every#initialDelay()</exclude>
+                <exclude>io.supervised.Run#graceful()</exclude>
+                <exclude>io.supervised.Supervised#preferredLabels()</exclude>
+                <exclude>io.supervised.Supervised#requiredLabels()</exclude>
+              </excludes>
             </parameter>
           </configuration>
           <executions>
