@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
   /** The commit of 0.1.0-M8. */
   String M8 = "b355b744";
 
-  String release();
+  String[] release();
 
   String because();
 
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
       return context
           .getElement()
           .map(element -> element.getAnnotation(FailsOn.class))
-          .filter(mark -> Deployment.RELEASE.startsWith(mark.release()))
+          .filter(mark -> Stream.of(mark.release()).anyMatch(Deployment.RELEASE::startsWith))
           .map(mark -> ConditionEvaluationResult.disabled(mark.because()))
           .orElse(ConditionEvaluationResult.enabled("The program must pass."));
     }

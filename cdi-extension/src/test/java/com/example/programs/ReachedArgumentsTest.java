@@ -10,6 +10,10 @@ import io.supervised.Entities;
 import io.supervised.UnitOfWork;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -22,11 +26,13 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,6 +109,54 @@ class ReachedArgumentsTest extends Programs {
     }
   }
 
+  public interface Tariff {
+    long priceOf(Line line);
+  }
+
+  public interface Offer {
+    Line applyTo(Line line);
+  }
+
+  public record Sold(Line line) {}
+
+  public record Returned(Line line) {}
+
+  @ApplicationScoped
+  public static class Shop implements Tariff, Offer {
+    @Override
+    public long priceOf(Line line) {
+      return line.cents;
+    }
+
+    @Override
+    public Line applyTo(Line line) {
+      return line.discount();
+    }
+
+    void check(@Observes Sold sold) {
+      Preconditions.checkState(sold.line().cents > 0);
+    }
+
+    void reduce(@Observes Returned returned) {
+      returned.line().discount();
+    }
+  }
+
+  /** Its hash code changes with its number. */
+  public static class Shelf {
+    int number = 1;
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Shelf shelf && shelf.number == number;
+    }
+
+    @Override
+    public int hashCode() {
+      return number;
+    }
+  }
+
   @ApplicationScoped
   public static class Till {
     private static final Logger LOG = Logger.getLogger(Till.class);
@@ -114,6 +168,50 @@ class ReachedArgumentsTest extends Programs {
 
     @Inject
     Prices prices;
+
+    @Inject
+    Instance<Tariff> tariff;
+
+    @Inject
+    Instance<Offer> offers;
+
+    @Inject
+    Event<Sold> sales;
+
+    @Inject
+    Event<Returned> returns;
+
+    @UnitOfWork
+    public void payLookedUpPrice(String from, String to, Line line) {
+      long cents = tariff.get().priceOf(line);
+      for (Tariff each : tariff) {
+        cents += each.priceOf(line);
+      }
+      sales.fire(new Sold(line));
+      move(
+          from,
+          to,
+          cents + tariff.stream().mapToLong(each -> each.priceOf(line)).sum());
+    }
+
+    @UnitOfWork
+    public void applyOffers(String from, String to, Line[] lines, Line a, Line b, Line c, Line d) {
+      offers.select(Default.Literal.INSTANCE).get().applyTo(lines[0]);
+      offers.forEach(offer -> offer.applyTo(a));
+      offers.stream().forEach(offer -> offer.applyTo(b));
+      offers.getHandle().get().applyTo(c);
+      returns.fire(new Returned(d));
+      move(from, to, lines[0].cents + a.cents + b.cents + c.cents + d.cents);
+    }
+
+    @UnitOfWork
+    public void renumber(String from, String to, Set<Shelf> shelves) {
+      Shelf shelf = shelves.iterator().next();
+      boolean found = shelves.remove(shelf);
+      shelf.number++;
+      shelves.add(shelf);
+      move(from, to, found ? 10 : 1);
+    }
 
     @UnitOfWork
     public void discountEach(String from, String to, Basket basket) {
@@ -271,6 +369,34 @@ class ReachedArgumentsTest extends Programs {
         () -> till.payTariff(payer, payee, tariffs, fee),
         () -> tariffs.put("cake", fee.incrementAndGet()));
     assertThat(tariffs).hasSize(2);
+    assertMoved(10);
+  }
+
+  @Test
+  @FailsOn(release = FailsOn.M7, because = ERASES)
+  void looked_up_beans_and_an_observer_read_a_line_while_it_is_marked(Till till) throws Exception {
+    inConflict(() -> till.payLookedUpPrice(payer, payee, line), () -> line.booked = true);
+    assertThat(line.booked).isTrue();
+    assertMoved(60);
+  }
+
+  @Test
+  @FailsOn(release = FailsOn.M8, because = MISSES)
+  void looked_up_beans_and_an_observer_change_lines(Till till) throws Exception {
+    Line[] lines = {line};
+    Line[] more = {new Line(), new Line(), new Line(), new Line()};
+    inConflict(() -> till.applyOffers(payer, payee, lines, more[0], more[1], more[2], more[3]));
+    assertMoved(50);
+  }
+
+  @Test
+  @FailsOn(
+      release = {FailsOn.M7, FailsOn.M8},
+      because = MISSES)
+  void a_unit_changes_the_key_of_a_hash_set(Till till) throws Exception {
+    Set<Shelf> shelves = new HashSet<>(Set.of(new Shelf()));
+    inConflict(() -> till.renumber(payer, payee, shelves));
+    assertThat(shelves).extracting(shelf -> shelf.number).containsExactly(2);
     assertMoved(10);
   }
 

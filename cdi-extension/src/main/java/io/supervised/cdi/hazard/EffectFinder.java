@@ -11,6 +11,7 @@ import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.base.stub.MemberUse.Step;
 import jakarta.enterprise.event.Event;
+import jakarta.enterprise.inject.Instance;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -299,9 +300,16 @@ final class EffectFinder {
     if (child != null && !Modifier.isStatic(field.getModifiers())) {
       nodes.add(model.root(field));
     } else if (nodes.isEmpty()) {
-      nodes.add(model.unknown);
+      nodes.add(
+          existing.lookedUpBy(field).map(beans -> lookup(field, beans)).orElse(model.unknown));
     }
     return nodes;
+  }
+
+  private Node lookup(Field field, List<Class<?>> beans) {
+    Node lookup = model.node(Origin.CREATED, field, Instance.class);
+    model.fill(lookup, beans.stream().map(model::existing).toList());
+    return lookup;
   }
 
   private void write(Call call, Collection<Node> owners, Collection<Node> values) {
@@ -518,6 +526,8 @@ final class EffectFinder {
         return;
       } else if (type == InvocationContext.class) {
         toContext();
+      } else if (type == Instance.class) {
+        toLookup();
       } else if (receiver.origin == Origin.ARGUMENT && ObjectKinds.isManaged(type)) {
         toBean(type);
       } else if (ObjectKinds.isOfJdk(type) && receiver.origin != Origin.FUNCTION) {
@@ -542,6 +552,26 @@ final class EffectFinder {
       Node array = model.node(Origin.RESULT, receiver, Object[].class);
       model.fill(array, model.elementsOf(receiver));
       results.add(CallContract.returnTypeOf(named).isArray() ? array : model.unknown);
+    }
+
+    /** An injected {@link Instance} is a container of beans. Its handles lead to unknown objects. */
+    private void toLookup() {
+      if (CallContract.covers(named.getDeclaringClass())) {
+        results.addAll(run(call.on(beansAs(List.class)), named, receiver));
+        return;
+      }
+      switch (named.getName()) {
+        case "select" -> results.add(receiver);
+        case "get" -> results.addAll(model.elementsOf(receiver));
+        case "stream" -> results.add(beansAs(Stream.class));
+        default -> results.add(model.unknown);
+      }
+    }
+
+    private Node beansAs(Class<?> container) {
+      Node view = model.node(Origin.RESULT, receiver, container);
+      model.fill(view, model.elementsOf(receiver));
+      return view;
     }
 
     /** The fields of these are a library's own affair. */

@@ -5,13 +5,16 @@ import io.supervised.engine.base.stub.BeanAnnotations;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.base.stub.MemberUse.Step;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InterceptionType;
 import jakarta.inject.Inject;
+import jakarta.inject.Provider;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptors;
 import java.lang.annotation.Annotation;
@@ -135,8 +138,28 @@ final class ExistingObjects {
   private Optional<Values> injected(Field field) {
     return injectable(field.getType())
         .filter(classes -> classes.stream().noneMatch(ExistingObjects::isChild)
-            && !CallContract.binds(field.getType()))
+            && !CallContract.binds(field.getType())
+            && field.getType() != Event.class
+            && !isLookup(field))
         .map(classes -> new Values(classes, List.of()));
+  }
+
+  private static boolean isLookup(Field field) {
+    return field.getType() == Instance.class || field.getType() == Provider.class;
+  }
+
+  /** The classes of all beans that an injected {@link Instance} can return; empty if it can also return other objects. */
+  Optional<List<Class<?>>> lookedUpBy(Field field) {
+    return isLookup(field)
+            && field.getGenericType() instanceof ParameterizedType lookup
+            && (field.isAnnotationPresent(Inject.class)
+                || (Modifier.isFinal(field.getModifiers()) && isSetByInjection(field)))
+        ? rawType(lookup.getActualTypeArguments()[0])
+            .findAny()
+            .filter(type -> type != Object.class)
+            .flatMap(this::injectable)
+            .filter(classes -> classes.stream().noneMatch(ExistingObjects::isChild))
+        : Optional.empty();
   }
 
   private boolean isSetByInjection(Field field) {

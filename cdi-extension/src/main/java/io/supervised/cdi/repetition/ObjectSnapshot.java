@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +160,17 @@ public final class ObjectSnapshot {
     changed.removeIf(part -> !part.changed().getAsBoolean());
     Collections.reverse(changed);
     return changed;
+  }
+
+  /** Whether a part is a hash table that has kept its keys, but has filed one under a hash code that has since been reset. */
+  static boolean missesOwnKey(Part part) {
+    Object table = part.place().object();
+    Set<?> keys = table instanceof HashMap<?, ?> map
+        ? map.keySet()
+        : table instanceof HashSet<?> set ? set : Set.of();
+    return part.field() == null
+        && !part.place().shared()
+        && !keys.containsAll(new ArrayList<>(keys));
   }
 
   /** The objects that have changed. A container stands for all that lies within it. */

@@ -152,6 +152,7 @@ final class OriginalArguments implements AutoCloseable {
           method, RepetitionLog.LOG.inputExposed(RepetitionLog.nameOf(method), typeOf(input)));
     }
     resetCaller();
+    boolean anyReset = false;
     for (Part part : recording.snapshot.changedParts()) {
       boolean byTwoThreads = requireNonNull(uses.get(new PartKey(part))).byTwoThreads;
       // The immutable object of a library may cache its hash code or a view in a plain field.
@@ -164,7 +165,16 @@ final class OriginalArguments implements AutoCloseable {
             RepetitionLog.LOG.sharedArgumentChanged(RepetitionLog.nameOf(method), typeOf(part)));
       } else if (!byTwoThreads && part.changed().getAsBoolean()) {
         reset(part);
+        anyReset = true;
+        if (ArgumentSelection.isExposed(part)) {
+          hazards.warn(
+              method,
+              RepetitionLog.LOG.exposedArgumentReset(RepetitionLog.nameOf(method), typeOf(part)));
+        }
       }
+    }
+    if (anyReset) {
+      recording.snapshot.parts.stream().filter(ObjectSnapshot::missesOwnKey).forEach(this::reset);
     }
     recording.checkOmittedObjects();
   }

@@ -91,4 +91,12 @@ interface RepetitionLog extends BasicLogger {
           "%s runs again after it has passed its arguments to code that the node cannot follow, which may have consumed"
               + " the %s in them. Pass that code only what it needs, or add @AcceptUnsafe if it changes nothing")
   String inputExposed(String method, String type);
+
+  @Message(
+      id = 8621,
+      value =
+          "%s runs again, and the node has undone a change to the %s in its arguments, because it reaches code that the"
+              + " node cannot follow. If that code only reads and other threads make such changes, add"
+              + " @AcceptUnsafe(\"SUPV08620\")")
+  String exposedArgumentReset(String method, String type);
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.supervised.AcceptUnsafe;
 import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.engine.base.problem.Hazards;
+import io.supervised.engine.testing.LogCapture;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
 import java.io.BufferedReader;
@@ -383,6 +384,20 @@ class OriginalArgumentsTest {
         .hasMessageStartingWith("SUPV08610");
     assertThatThrownBy(() -> repeat("show", List.of(new StringReader("tea"))))
         .hasMessageStartingWith("SUPV08620");
+  }
+
+  @Test
+  void the_node_warns_only_if_it_undoes_a_change_that_it_has_not_seen_in_the_code() {
+    LogCapture log = new LogCapture();
+    try {
+      repeat("show", order);
+      assertThat(log.with("SUPV08621")).isEmpty();
+
+      repeat(order::pay, "show", order);
+      assertThat(log.with("SUPV08621")).singleElement().asString().contains("SUPV08620");
+    } finally {
+      log.close();
+    }
   }
 
   @Test
