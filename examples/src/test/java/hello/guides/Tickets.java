@@ -1,0 +1,17 @@
+package hello.guides;
+
+import io.supervised.Durability;
+import io.supervised.Keep;
+import io.supervised.Supervised;
+import io.supervised.spi.Coordination;
+
+@Coordination
+@Supervised(durability = Durability.EACH_CALL)
+public class Tickets {
+  @Keep
+  private long last;
+
+  public long draw() {
+    return ++last;
+  }
+}
