@@ -29,17 +29,18 @@ public enum WorkEnd {
   }
 
   /**
-   * Classifies the end of work that has not succeeded. A restart withdraws nothing that the work needs, and the work may have asked for
-   * it, so a restart excuses only work that it has reached. Any other would be repeated without end.
+   * Classifies the end of work that has not succeeded. A restart or termination withdraws nothing that the work needs, and the work may
+   * have caused it, as a failed creation does. It thus excuses only work that it has reached. Any other would be repeated without end.
    *
    * @param reason why its activation stops; null if it does not, or if the work itself has ended it
    * @param reached whether the work was interrupted, or has asked whether its child stops
    */
   public static WorkEnd ofFailure(@Nullable StopReason reason, boolean reached) {
-    boolean restarts = reason == StopReason.RESTART
+    boolean mayBeCausedByWork = reason == StopReason.RESTART
         || reason == StopReason.CRASH
-        || reason == StopReason.COMPLETION;
-    return reason == null || (restarts && !reached) ? OWN_FAILURE : ofStop(reason);
+        || reason == StopReason.COMPLETION
+        || reason == StopReason.TERMINATION;
+    return reason == null || (mayBeCausedByWork && !reached) ? OWN_FAILURE : ofStop(reason);
   }
 
   /**
