@@ -6,21 +6,16 @@ import io.supervised.cdi.hazard.ObjectModel.Origin;
 import io.supervised.cdi.hazard.Route.Action;
 import io.supervised.cdi.hazard.Route.Sighting;
 import io.supervised.cdi.hazard.Worklist.Cell;
-import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.base.stub.MemberUse.Step;
-import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Instance;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Parameter;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -60,6 +55,7 @@ final class EffectFinder {
   private final Worklist work = new Worklist();
   private final ObjectModel model;
   private final ContractCalls contracts;
+  private final VirtualCalls virtuals;
   private final Map<List<Object>, Frame> frames = new HashMap<>();
   private final Map<Node, Frame> functions = new HashMap<>();
   private final List<Node> parameters = new ArrayList<>();
@@ -80,6 +76,10 @@ final class EffectFinder {
       List<Collection<Node>> others = new ArrayList<>(operands);
       others.set(0, List.of(receiver));
       return with(others);
+    }
+
+    boolean inQuery() {
+      return frame.inQuery;
     }
   }
 
@@ -153,6 +153,7 @@ final class EffectFinder {
     this.child = child;
     this.model = new ObjectModel(work, sightings);
     this.contracts = new ContractCalls(this, model, files);
+    this.virtuals = new VirtualCalls(this, model, files, existing, child);
   }
 
   /** Examines a method of a bean, together with the application's interceptors. To be called once. */
@@ -217,7 +218,7 @@ final class EffectFinder {
     }
   }
 
-  private boolean isOwn(Class<?> type) {
+  boolean isOwn(Class<?> type) {
     return application.contains(type);
   }
 
@@ -327,7 +328,7 @@ final class EffectFinder {
         parameters.forEach(argument -> model.write(argument, field, List.of(), call.at().locks));
       }
       if (child != null && ofInstance && call.frame().method instanceof Method) {
-        child.assigns(field, owner.origin == Origin.CREATED, call.frame().inQuery);
+        child.assigns(field, owner.origin == Origin.CREATED, call.inQuery());
       }
     }
   }
@@ -393,7 +394,7 @@ final class EffectFinder {
 
   // ---- functions
 
-  private Node function(Instruction lambda, Object key, List<Collection<Node>> captured) {
+  Node function(Instruction lambda, Object key, List<Collection<Node>> captured) {
     Class<?> type = lambda.function();
     Node function = model.node(Origin.FUNCTION, List.of(lambda, key), type);
     Frame frame =
@@ -414,7 +415,7 @@ final class EffectFinder {
         .orElse(lambda.use.operands().size());
   }
 
-  private Collection<Node> callFunction(Call call, Node function) {
+  Collection<Node> callFunction(Call call, Node function) {
     Frame frame = frameOf(function);
     int captured = frame.code.get(0).use.operands().size();
     for (int at = 1; at < call.operands().size(); at++) {
@@ -462,7 +463,7 @@ final class EffectFinder {
         results.addAll(
             fixed
                 ? run(call.on(receiver), named, receiver)
-                : dispatch(call.on(receiver), owner, named, false));
+                : virtuals.dispatch(call.on(receiver), owner, named, false));
       }
     }
     return model.ofType(results, CallContract.returnTypeOf(named));
@@ -470,7 +471,8 @@ final class EffectFinder {
 
   /** Runs what a method of a type that the JDK knows is on the first operand, unless that is the JDK's own code. */
   Collection<Node> callBack(Call call, Class<?> type, Executable method) {
-    return model.ofType(dispatch(call, type, method, true), CallContract.returnTypeOf(method));
+    return model.ofType(
+        virtuals.dispatch(call, type, method, true), CallContract.returnTypeOf(method));
   }
 
   /** The classes outside the JDK whose methods can run on these objects. */
@@ -483,279 +485,17 @@ final class EffectFinder {
     return classes.filter(type -> node.origin == Origin.FUNCTION || !ObjectKinds.isOfJdk(type));
   }
 
-  private Collection<Node> dispatch(Call call, Class<?> owner, Executable named, boolean byJdk) {
-    Node receiver = call.operands().get(0).iterator().next();
-    Dispatch dispatch = new Dispatch(call, receiver, owner, named, byJdk);
-    switch (receiver.origin) {
-      case CREATED, EXISTING, FUNCTION -> dispatch.to(receiver.type);
-      case ARGUMENT -> {
-        if (child == null) {
-          model.classesOf(receiver).forEach(dispatch::to);
-        } else {
-          dispatch.toUnknown();
-        }
-      }
-      case RESULT -> dispatch.toContract();
-      case UNKNOWN -> dispatch.toUnknown();
-    }
-    return dispatch.results;
-  }
-
-  /** Selects the code for a call on the objects of one node. */
-  private final class Dispatch {
-    private final Call call;
-    private final Node receiver;
-    private final Class<?> owner;
-    private final Executable named;
-
-    /** Whether the JDK makes the call, whose contract then covers the JDK's own code. */
-    private final boolean byJdk;
-
-    private final Set<Node> results = new LinkedHashSet<>();
-
-    Dispatch(Call call, Node receiver, Class<?> owner, Executable named, boolean byJdk) {
-      this.call = call;
-      this.receiver = receiver;
-      this.owner = owner;
-      this.named = named;
-      this.byJdk = byJdk;
-    }
-
-    void to(Class<?> type) {
-      if (!owner.isAssignableFrom(type) && !type.isArray()) {
-        return;
-      } else if (type == InvocationContext.class) {
-        toContext();
-      } else if (type == Instance.class) {
-        toLookup();
-      } else if (receiver.origin == Origin.ARGUMENT && ObjectKinds.isManaged(type)) {
-        toBean(type);
-      } else if (ObjectKinds.isOfJdk(type) && receiver.origin != Origin.FUNCTION) {
-        toJdk();
-      } else if (receiver.origin != Origin.CREATED && !isOwn(type) && hasOnlyContract(type)) {
-        toLibraryObject(type);
-      } else {
-        Executable body = files.select(type, named);
-        if (receiver.origin == Origin.FUNCTION && Modifier.isAbstract(body.getModifiers())) {
-          results.addAll(callFunction(call, receiver));
-        } else if (body.getDeclaringClass().isHidden()) {
-          toLambda(type);
-        } else if (!(byJdk && CallContract.covers(body.getDeclaringClass()))) {
-          boolean inherited = CallContract.covers(body.getDeclaringClass());
-          results.addAll(run(call, inherited ? declaration().orElse(body) : body, receiver));
-        }
-      }
-    }
-
-    /** Those of an interceptor are the arguments in an array, or no arguments at all. */
-    private void toContext() {
-      Node array = model.node(Origin.RESULT, receiver, Object[].class);
-      model.fill(array, model.elementsOf(receiver));
-      results.add(CallContract.returnTypeOf(named).isArray() ? array : model.unknown);
-    }
-
-    /** An injected {@link Instance} is a container of beans. Its handles lead to unknown objects. */
-    private void toLookup() {
-      if (CallContract.covers(named.getDeclaringClass())) {
-        results.addAll(run(call.on(beansAs(List.class)), named, receiver));
-        return;
-      }
-      switch (named.getName()) {
-        case "select" -> results.add(receiver);
-        case "get" -> results.addAll(model.elementsOf(receiver));
-        case "stream" -> results.add(beansAs(Stream.class));
-        default -> results.add(model.unknown);
-      }
-    }
-
-    private Node beansAs(Class<?> container) {
-      Node view = model.node(Origin.RESULT, receiver, container);
-      model.fill(view, model.elementsOf(receiver));
-      return view;
-    }
-
-    /** The fields of these are a library's own affair. */
-    private boolean hasOnlyContract(Class<?> type) {
-      return !type.isHidden()
-          && receiver.origin != Origin.FUNCTION
-          && (ObjectKinds.isResource(type)
-              || CallContract.covers(type)
-              || (ObjectKinds.isContainer(type) && declaration().isPresent()));
-    }
-
-    private void toLibraryObject(Class<?> type) {
-      if (declaration().isPresent()) {
-        toContract();
-      } else if (!byJdk) {
-        files.contractOf(named).operands().get(0).actions().stream()
-            .filter(action -> action != Action.CHANGE)
-            .forEach(action -> model.act(receiver, action, type));
-        results.addAll(cannotFollow(call.on(model.unknown), named));
-      }
-    }
-
-    /** The method with a contract that the named one is or overrides. */
-    private Optional<Executable> declaration() {
-      return CallContract.covers(named.getDeclaringClass())
-          ? Optional.of(named)
-          : Stream.concat(Declarations.typesOf(owner).stream(), Stream.of(Object.class))
-              .filter(CallContract::covers)
-              .flatMap(type -> files.declaredBy(type).values().stream())
-              .filter(each -> each.getName().equals(named.getName())
-                  && ClassFiles.hasReceiver(each)
-                  && Arrays.equals(each.getParameterTypes(), named.getParameterTypes()))
-              .findFirst();
-    }
-
-    void toContract() {
-      if (!byJdk) {
-        results.addAll(run(call, declaration().orElse(named), receiver));
-      }
-    }
-
-    /** A function that the JDK has composed hides the functions within it. */
-    private void toJdk() {
-      if (receiver.origin == Origin.ARGUMENT && isAbstractFunction()) {
-        toUnknownCode();
-      } else {
-        toContract();
-      }
-    }
-
-    private boolean isAbstractFunction() {
-      return Modifier.isAbstract(named.getModifiers())
-          && named.getDeclaringClass().isAnnotationPresent(FunctionalInterface.class)
-          && !CallContract.binds(named.getDeclaringClass());
-    }
-
-    private void toLambda(Class<?> type) {
-      List<Instruction> candidates = files.candidatesFor(type);
-      List<Collection<Node>> captured = ObjectKinds.fieldsOf(type).stream()
-          .<Collection<Node>>map(
-              field -> model.ofType(model.read(receiver, field), field.getType()))
-          .toList();
-      candidates.forEach(
-          lambda -> results.addAll(callFunction(call, function(lambda, receiver, captured))));
-      if (candidates.isEmpty()) {
-        toUnknownCode();
-      }
-    }
-
-    /** A stub copies its arguments. A proxy leads to the bean of which it is a subclass. */
-    private void toBean(Class<?> type) {
-      Class<?> bean = type;
-      while (bean.getSuperclass() != null
-          && (bean.isSynthetic() || bean.getName().contains("$$"))) {
-        bean = bean.getSuperclass();
-      }
-      if (Proxy.isProxyClass(type)
-          || bean == Object.class
-          || (bean != type && existing.isStub(bean))) {
-        results.addAll(dispatch(call.on(model.unknown), owner, named, byJdk));
-      } else {
-        results.addAll(dispatch(call.on(model.existing(bean)), owner, named, byJdk));
-      }
-    }
-
-    void toUnknown() {
-      Optional<List<Class<?>>> classes =
-          ObjectKinds.isOfJdk(owner) ? Optional.empty() : existing.classesOf(owner);
-      if (existing.isStub(owner)) {
-        results.add(model.unknown);
-        if (child != null) {
-          Stream.concat(Stream.of(owner), existing.beansOf(owner).stream())
-              .forEach(this::toExisting);
-        }
-      } else if (CallContract.binds(owner)) {
-        toContract();
-      } else if (owner == Event.class) {
-        toObservers();
-      } else if (classes.isPresent()) {
-        classes.get().forEach(this::toKnown);
-      } else if (declaration()
-              .filter(method -> CallContract.binds(method.getDeclaringClass()))
-              .isPresent()
-          && (byJdk || !isOwn(named.getDeclaringClass()))) {
-        toContract();
-      } else if (!byJdk || Modifier.isAbstract(named.getModifiers())) {
-        // The code that is known can still reach the arguments on another way.
-        if (isOwn(owner)) {
-          toKnown(owner);
-          existing.beansOf(owner).forEach(this::toExisting);
-        }
-        toUnknownCode();
-      }
-    }
-
-    private void toKnown(Class<?> type) {
-      runBody(type, receiver);
-    }
-
-    private void toExisting(Class<?> type) {
-      runBody(type, model.existing(type));
-    }
-
-    private void runBody(Class<?> type, Node instance) {
-      Executable body = files.select(type, named);
-      if (!Modifier.isAbstract(body.getModifiers())
-          && !(byJdk && CallContract.covers(body.getDeclaringClass()))) {
-        results.addAll(run(call.on(instance), body, instance));
-      }
-    }
-
-    private void toUnknownCode() {
-      results.addAll(cannotFollow(call, byJdk ? null : named));
-      if (Modifier.isAbstract(named.getModifiers())
-          && isOwn(call.at().host)
-          && (isOwn(owner) || isAbstractFunction())) {
-        model.expose(model.published(), false);
-      }
-    }
-
-    private void toObservers() {
-      Optional.ofNullable(child).ifPresent(changes -> changes.calls(named, call.frame().inQuery));
-      results.add(model.unknown);
-      if (named.getParameterCount() == 0 || named.getParameterTypes()[0] != Object.class) {
-        return;
-      }
-      for (Map.Entry<Class<?>, Executable> observer : existing.observers()) {
-        Executable method = observer.getValue();
-        Node bean = model.existing(observer.getKey());
-        List<Collection<Node>> operands = new ArrayList<>();
-        if (ClassFiles.hasReceiver(method)) {
-          operands.add(List.of(bean));
-        }
-        boolean matches = false;
-        for (Parameter parameter : method.getParameters()) {
-          List<Node> events = ExistingObjects.isEvent(parameter)
-              ? model.ofType(call.operands().get(1), parameter.getType())
-              : List.of();
-          matches |= !events.isEmpty();
-          operands.add(events.isEmpty() ? List.of(model.unknown) : events);
-        }
-        if (matches && (isOwn(observer.getKey()) || !observesAnything(method))) {
-          var unused = run(call.with(operands), method, bean);
-        }
-      }
-    }
-
-    private static boolean observesAnything(Executable method) {
-      return Stream.of(method.getParameters())
-          .anyMatch(each -> ExistingObjects.isEvent(each) && each.getType() == Object.class);
-    }
-  }
-
   /** Runs a method whose code is certain. Its runs with the same context share a frame. */
-  private Collection<Node> run(Call call, Executable method, Object context) {
+  Collection<Node> run(Call call, Executable method, Object context) {
     Class<?> type = method.getDeclaringClass();
     if (CallContract.covers(type)) {
-      Optional.ofNullable(child).ifPresent(changes -> changes.calls(method, call.frame().inQuery));
+      Optional.ofNullable(child).ifPresent(changes -> changes.calls(method, call.inQuery()));
       return contracts.apply(call, method);
     } else if (child == null && isIrrelevant(call, method)) {
       return List.of(model.unknown);
     }
     boolean inQuery =
-        child != null && (call.frame().inQuery || (!isOwn(type) && ChildChanges.isQuery(method)));
+        child != null && (call.inQuery() || (!isOwn(type) && ChildChanges.isQuery(method)));
     int depth = isOwn(type) ? 0 : call.frame().depth + 1;
     return enter(method, context, inQuery, depth, call.operands())
         .orElseGet(() -> cannotFollow(call, method));
@@ -807,7 +547,7 @@ final class EffectFinder {
   }
 
   /** The method is null if nothing is known about it. */
-  private Collection<Node> cannotFollow(Call call, @Nullable Executable method) {
+  Collection<Node> cannotFollow(Call call, @Nullable Executable method) {
     if (method == null) {
       exposeAll(call);
     } else {
@@ -819,7 +559,7 @@ final class EffectFinder {
       // An interface of the application counts only by its known implementations.
       if (child != null
           && !(isOwn(method.getDeclaringClass()) && CallGraph.isOverridable(method))) {
-        child.calls(method, call.frame().inQuery);
+        child.calls(method, call.inQuery());
       }
     }
     return model.elementsOf(model.unknown);
