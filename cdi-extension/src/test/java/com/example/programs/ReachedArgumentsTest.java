@@ -9,6 +9,8 @@ import com.google.common.collect.ImmutableMap;
 import io.supervised.Entities;
 import io.supervised.UnitOfWork;
 import jakarta.annotation.Priority;
+import jakarta.decorator.Decorator;
+import jakarta.decorator.Delegate;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
@@ -24,6 +26,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,6 +102,53 @@ class ReachedArgumentsTest extends Programs {
     }
   }
 
+  @InterceptorBinding
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface Logged {}
+
+  @Logged
+  @Interceptor
+  @Priority(Interceptor.Priority.APPLICATION)
+  public static class Logging {
+    @AroundInvoke
+    Object around(InvocationContext call) throws Exception {
+      Logger.getLogger(Logging.class)
+          .debugf("%s%s", call.getMethod().getName(), Arrays.toString(call.getParameters()));
+      return call.proceed();
+    }
+  }
+
+  public interface Quotes {
+    long of(Line line);
+  }
+
+  @Decorator
+  @Priority(Interceptor.Priority.APPLICATION)
+  public static class Rebate implements Quotes {
+    @Inject
+    @Delegate
+    Quotes quotes;
+
+    @Override
+    public long of(Line line) {
+      return quotes.of(line.discount());
+    }
+  }
+
+  @ApplicationScoped
+  public static class Catalog implements Quotes {
+    @Override
+    public long of(Line line) {
+      return line.cents;
+    }
+
+    @Discounted
+    public long forMembers(String from, String to, Line line) {
+      return line.cents;
+    }
+  }
+
+  @Logged
   @ApplicationScoped
   public static class Prices {
     @SuppressWarnings("UnnecessaryLambda") // applications keep rules in constants
@@ -168,6 +218,9 @@ class ReachedArgumentsTest extends Programs {
 
     @Inject
     Prices prices;
+
+    @Inject
+    Catalog catalog;
 
     @Inject
     Instance<Tariff> tariff;
@@ -249,6 +302,11 @@ class ReachedArgumentsTest extends Programs {
     @Discounted
     public void payIntercepted(String from, String to, Line line) {
       move(from, to, line.cents);
+    }
+
+    @UnitOfWork
+    public void payQuoted(String from, String to, Line decorated, Line intercepted) {
+      move(from, to, catalog.of(decorated) + catalog.forMembers(from, to, intercepted));
     }
 
     @UnitOfWork
@@ -338,6 +396,14 @@ class ReachedArgumentsTest extends Programs {
   void an_interceptor_changes_a_line(Till till) throws Exception {
     inConflict(() -> till.payIntercepted(payer, payee, line));
     assertMoved(10);
+  }
+
+  @Test
+  @FailsOn(release = FailsOn.M8, because = MISSES)
+  void the_decorator_and_the_interceptor_of_a_called_bean_change_lines(Till till) throws Exception {
+    Line other = new Line();
+    inConflict(() -> till.payQuoted(payer, payee, line, other));
+    assertMoved(20);
   }
 
   @Test

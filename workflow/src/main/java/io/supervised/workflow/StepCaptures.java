@@ -41,7 +41,7 @@ record StepCaptures(Values values, Class<?> workflowClass) implements ObjectSnap
   }
 
   @Override
-  public @Nullable Object formOf(Object object) {
+  public @Nullable Object formOf(Object source, Object object) {
     return object instanceof Steps ? null : values.formOf(object).orElse(null);
   }
 }

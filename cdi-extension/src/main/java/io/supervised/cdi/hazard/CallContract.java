@@ -196,6 +196,11 @@ record CallContract(Executable method, List<Operand> operands, boolean view) {
       return Set.of();
     } else if (!query || Buffer.class.isAssignableFrom(owner)) {
       actions.add(Action.CHANGE);
+      if (method instanceof Method
+          && returnTypeOf(method) == void.class
+          && ObjectKinds.isOpaque(owner)) {
+        actions.add(Action.CHANGE_OPAQUE);
+      }
     } else if (owner.isAssignableFrom(LinkedHashMap.class)
         && method.getParameterCount() > 0
         && returnTypeOf(method) == Object.class) {

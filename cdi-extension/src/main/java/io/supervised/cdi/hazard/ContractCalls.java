@@ -11,6 +11,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EventObject;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -106,6 +107,7 @@ final class ContractCalls {
 
     private boolean holds(Operand operand, Node node) {
       return operand.isContainer()
+          || EventObject.class.isAssignableFrom(operand.type())
           || call.at().owner().isArray()
           || node.origin == Origin.CREATED
           || node.origin == Origin.RESULT;
@@ -198,7 +200,7 @@ final class ContractCalls {
         model.act(result, Action.ADVANCE, Object.class);
         callBack(new Hook(result, type), changes);
         if (changes) {
-          model.change(result, type, values, call.at().locks);
+          model.change(result, type, values, call.writer());
         }
         supplied.add(result);
         return;
@@ -219,7 +221,7 @@ final class ContractCalls {
       for (Action action : operand.actions()) {
         if (action == Action.CHANGE) {
           model.change(
-              node, operand.type(), holds(operand, node) ? values : List.of(), call.at().locks);
+              node, operand.type(), holds(operand, node) ? values : List.of(), call.writer());
         } else if (action == Action.REORDER) {
           // A map under a lock belongs to all threads, and so does its order.
           if (!call.at().locks) {

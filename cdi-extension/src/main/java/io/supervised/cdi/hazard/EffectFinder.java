@@ -1,8 +1,10 @@
 package io.supervised.cdi.hazard;
 
 import io.supervised.cdi.hazard.ClassFiles.Instruction;
+import io.supervised.cdi.hazard.ExistingObjects.Wrapper;
 import io.supervised.cdi.hazard.ObjectModel.Node;
 import io.supervised.cdi.hazard.ObjectModel.Origin;
+import io.supervised.cdi.hazard.ObjectModel.Writer;
 import io.supervised.cdi.hazard.Route.Action;
 import io.supervised.cdi.hazard.Route.Sighting;
 import io.supervised.cdi.hazard.Worklist.Cell;
@@ -78,6 +80,10 @@ final class EffectFinder {
       return with(others);
     }
 
+    Writer writer() {
+      return new Writer(at.locks, frame.internal);
+    }
+
     boolean inQuery() {
       return frame.inQuery;
     }
@@ -101,8 +107,11 @@ final class EffectFinder {
     /** The number of a library's methods between the application's code and this one, including itself. */
     private final int depth;
 
+    private final boolean internal;
+
     private Frame(@Nullable Executable method, List<Instruction> code, boolean inQuery, int depth) {
       this.depth = depth;
+      this.internal = method == null ? !isOwn(code.get(0).host) : isInternal(method, depth);
       this.method = method;
       this.code = code;
       this.inQuery = inQuery;
@@ -156,16 +165,13 @@ final class EffectFinder {
     this.virtuals = new VirtualCalls(this, model, files, existing, child);
   }
 
-  /** Examines a method of a bean, together with the application's interceptors. To be called once. */
+  /** Examines a method of a bean, together with the application's interceptors and decorators. To be called once. */
   MethodEffects find(Method method) {
     IntStream.rangeClosed(1, method.getParameterCount())
         .forEach(at -> parameters.add(model.root(at)));
     List<Class<?>> beans = existing.beansOf(method.getDeclaringClass());
     for (Class<?> bean : beans.isEmpty() ? List.of(method.getDeclaringClass()) : beans) {
-      begin(bean, method, parameters);
-      if (child == null && !beans.isEmpty()) {
-        beginInterceptors(bean, method);
-      }
+      begin(bean, method);
     }
     work.add(this::callExposedFunctions);
     work.run();
@@ -184,26 +190,43 @@ final class EffectFinder {
     return instructions > MAX_INSTRUCTIONS || sightings.size() > MAX_SIGHTINGS;
   }
 
-  private void begin(Class<?> bean, Executable method, List<Node> arguments) {
-    List<Collection<Node>> operands = new ArrayList<>();
-    if (ClassFiles.hasReceiver(method)) {
-      operands.add(List.of(model.existing(bean)));
-    }
-    arguments.forEach(argument -> operands.add(List.of(argument)));
+  private void begin(Class<?> bean, Method method) {
+    List<Collection<Node>> arguments =
+        parameters.stream().<Collection<Node>>map(List::of).toList();
     work.add(() -> {
-      if (enter(method, bean, false, 0, operands).isEmpty()) {
-        model.expose(arguments, false);
-        Optional.ofNullable(child).ifPresent(ChildChanges::mayAct);
-      }
+      runOn(bean, method, arguments);
+      runAround(method, arguments);
     });
   }
 
-  private void beginInterceptors(Class<?> bean, Method method) {
-    Node context = model.node(Origin.CREATED, method, InvocationContext.class);
-    model.fill(context, parameters);
-    existing.interceptorsOf(bean, method).stream()
-        .filter(each -> isOwn(each.getKey()))
-        .forEach(each -> begin(each.getKey(), each.getValue(), List.of(context)));
+  /** Runs a method that the container calls on an instance of a class. */
+  private void runOn(Class<?> type, Executable method, List<Collection<Node>> arguments) {
+    List<Collection<Node>> operands = new ArrayList<>(arguments);
+    if (ClassFiles.hasReceiver(method)) {
+      operands.add(0, List.of(model.existing(type)));
+    }
+    if (enter(method, type, false, 0, operands).isEmpty()) {
+      arguments.forEach(nodes -> model.expose(nodes, false));
+      Optional.ofNullable(child).ifPresent(ChildChanges::mayAct);
+    }
+  }
+
+  /** Runs the application's interceptors and decorators of a method, if that belongs to a bean. */
+  private void runAround(Executable method, List<Collection<Node>> arguments) {
+    if (child != null) {
+      return;
+    }
+    for (Wrapper wrapper : existing.wrappersOf(method)) {
+      if (!isOwn(wrapper.type())) {
+        continue;
+      } else if (wrapper.decorates()) {
+        runOn(wrapper.type(), wrapper.method(), arguments);
+      } else {
+        Node context = model.node(Origin.CREATED, method, InvocationContext.class);
+        arguments.forEach(nodes -> model.fill(context, nodes));
+        runOn(wrapper.type(), wrapper.method(), List.of(List.of(context)));
+      }
+    }
   }
 
   /** Other code reaches what a lambda has captured only by calling it. */
@@ -322,10 +345,10 @@ final class EffectFinder {
     List<Node> stored = model.ofType(values, field.getType());
     boolean ofInstance = !Modifier.isStatic(field.getModifiers());
     for (Node owner : model.ofType(owners, field.getDeclaringClass())) {
-      model.write(owner, field, stored, call.at().locks);
+      model.write(owner, field, stored, call.writer());
       if (owner.origin == Origin.UNKNOWN && ofInstance && child == null) {
         // A bean may have got the same object from the caller.
-        parameters.forEach(argument -> model.write(argument, field, List.of(), call.at().locks));
+        parameters.forEach(argument -> model.write(argument, field, List.of(), call.writer()));
       }
       if (child != null && ofInstance && call.frame().method instanceof Method) {
         child.assigns(field, owner.origin == Origin.CREATED, call.inQuery());
@@ -369,7 +392,7 @@ final class EffectFinder {
       if (call.at().step.member().equals("get")) {
         elements.addAll(model.elementsOf(array));
       } else if (call.operands().size() == 3) {
-        model.change(array, Object[].class, call.operands().get(2), call.at().locks);
+        model.change(array, Object[].class, call.operands().get(2), call.writer());
       }
     }
     return elements;
@@ -494,6 +517,11 @@ final class EffectFinder {
     } else if (child == null && isIrrelevant(call, method)) {
       return List.of(model.unknown);
     }
+    if (context instanceof Node receiver
+        && receiver.isOutside()
+        && ClassFiles.hasReceiver(method)) {
+      runAround(method, call.operands().subList(1, call.operands().size()));
+    }
     boolean inQuery =
         child != null && (call.inQuery() || (!isOwn(type) && ChildChanges.isQuery(method)));
     int depth = isOwn(type) ? 0 : call.frame().depth + 1;
@@ -516,7 +544,7 @@ final class EffectFinder {
       boolean inQuery,
       int depth,
       List<Collection<Node>> operands) {
-    List<Object> key = List.of(method, context, inQuery);
+    List<Object> key = List.of(method, context, inQuery, isInternal(method, depth));
     Frame frame = frames.get(key);
     if (frame == null) {
       List<Instruction> code =
@@ -532,6 +560,16 @@ final class EffectFinder {
       frame.cell(at).addAll(model.ofType(operands.get(at), typeOfOperand(method, at)));
     }
     return Optional.of(frame.result.get());
+  }
+
+  /** Whether it is code of a library, other than a setter or another command that the application calls itself. */
+  private static boolean isInternal(Executable method, int depth) {
+    Class<?> result = CallContract.returnTypeOf(method);
+    boolean command = method.getParameterCount() > 0
+        || result == void.class
+        || result == method.getDeclaringClass()
+        || Modifier.isSynchronized(method.getModifiers());
+    return depth > 1 || (depth == 1 && (!command || method.isSynthetic()));
   }
 
   private boolean mayEnterLibrary(Executable method, int depth) {

@@ -47,9 +47,14 @@ final class ExistingObjects {
    */
   record Values(List<Class<?>> classes, List<Instruction> lambdas) {}
 
+  /** The method of an interceptor or a decorator, with its class. */
+  record Wrapper(Class<?> type, Executable method, boolean decorates) {}
+
   private final BeanManager container;
   private final ClassFiles files;
   private final Set<Class<?>> beans = new HashSet<>();
+  private final List<Bean<?>> definitions = new ArrayList<>();
+  private final Map<Executable, List<Wrapper>> wrappers = new HashMap<>();
   private final Set<Class<?>> produced = new HashSet<>();
   private final Map<Class<?>, List<Class<?>>> beansByType = new HashMap<>();
   private final Map<Class<?>, Boolean> stubs = new HashMap<>();
@@ -63,6 +68,7 @@ final class ExistingObjects {
     this.files = files;
     for (Bean<?> bean : container.getBeans(Object.class, Any.Literal.INSTANCE)) {
       beans.add(bean.getBeanClass());
+      definitions.add(bean);
       bean.getTypes().stream()
           .flatMap(ExistingObjects::rawType)
           .filter(type -> !type.isAssignableFrom(bean.getBeanClass()))
@@ -220,8 +226,36 @@ final class ExistingObjects {
         || parameter.isAnnotationPresent(ObservesAsync.class);
   }
 
-  /** The interceptor methods around a method of a bean, each with its class. */
-  List<Map.Entry<Class<?>, Executable>> interceptorsOf(Class<?> bean, Executable method) {
+  /** What the container runs around a method, in any bean that has it. */
+  List<Wrapper> wrappersOf(Executable method) {
+    return wrappers.computeIfAbsent(
+        method,
+        first -> !CallGraph.isOverridable(method)
+            ? List.of()
+            : Stream.concat(
+                    beansOf(method.getDeclaringClass()).stream()
+                        .flatMap(bean -> interceptorsOf(bean, method)),
+                    definitions.stream()
+                        .filter(bean ->
+                            method.getDeclaringClass().isAssignableFrom(bean.getBeanClass()))
+                        .flatMap(bean -> decoratorsOf(bean, method)))
+                .distinct()
+                .toList());
+  }
+
+  /** A generic decorator can declare other parameter types than its bean, so only names and numbers are compared. */
+  private Stream<Wrapper> decoratorsOf(Bean<?> bean, Executable method) {
+    return container
+        .resolveDecorators(bean.getTypes(), bean.getQualifiers().toArray(Annotation[]::new))
+        .stream()
+        .flatMap(decorator -> methodsOf(decorator.getBeanClass())
+            .filter(each -> each.getName().equals(method.getName())
+                && each.getParameterCount() == method.getParameterCount()
+                && !Modifier.isAbstract(each.getModifiers()))
+            .map(each -> new Wrapper(decorator.getBeanClass(), each, true)));
+  }
+
+  private Stream<Wrapper> interceptorsOf(Class<?> bean, Executable method) {
     Map<Class<?>, Annotation> bindings = new LinkedHashMap<>();
     List<Class<?>> classes = new ArrayList<>(List.of(bean));
     for (AnnotatedElement place : List.of(bean, method)) {
@@ -242,8 +276,7 @@ final class ExistingObjects {
     return classes.stream()
         .flatMap(type -> methodsOf(type)
             .filter(each -> each.isAnnotationPresent(AroundInvoke.class))
-            .map(each -> Map.<Class<?>, Executable>entry(type, each)))
-        .toList();
+            .map(each -> new Wrapper(type, each, false)));
   }
 
   private Stream<Executable> methodsOf(Class<?> type) {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Reader;
 import java.lang.invoke.MethodType;
+import java.lang.ref.Reference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -15,9 +16,11 @@ import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Enumeration;
+import java.util.EventObject;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Spliterator;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,8 +54,9 @@ public final class ObjectKinds {
   private static final ClassValue<List<Field>> FIELDS = cached(
       List.of(),
       type -> Declarations.typesOf(type).stream()
-          .filter(each -> each.getClassLoader() != null)
-          .flatMap(each -> Stream.of(each.getDeclaredFields()))
+          .flatMap(each -> Stream.of(
+              each.getClassLoader() == null ? each.getFields() : each.getDeclaredFields()))
+          .distinct()
           .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
           .toList());
 
@@ -96,6 +100,17 @@ public final class ObjectKinds {
       type -> Stream.concat(Stream.of(type), fieldsOf(type).stream().map(Field::getType))
           .anyMatch(each -> AutoCloseable.class.isAssignableFrom(each) || isThreadSafe(each)));
 
+  private static final ClassValue<Boolean> OPAQUE = cached(
+      false,
+      type -> isOfJdk(type)
+          && type != Object.class
+          && !type.isHidden()
+          && !hasContent(type)
+          && !isResource(type)
+          && !isThreadSafe(type)
+          && Stream.of(Optional.class, Reference.class, EventObject.class, Thread.class)
+              .noneMatch(each -> each.isAssignableFrom(type)));
+
   private ObjectKinds() {}
 
   /** The members of a library's class can name an optional library that is missing. */
@@ -113,7 +128,7 @@ public final class ObjectKinds {
     };
   }
 
-  /** The accessible instance fields that no class of the JDK declares. */
+  /** The accessible instance fields. Of the JDK's classes, only public fields are. */
   public static List<Field> fieldsOf(Class<?> type) {
     return FIELDS.get(type);
   }
@@ -151,6 +166,11 @@ public final class ObjectKinds {
     return type.isArray()
         || type.getPackage() == AtomicReference.class.getPackage()
         || WITH_CONTENT.stream().anyMatch(each -> each.isAssignableFrom(type));
+  }
+
+  /** Whether it is a class of the JDK whose instances may change, and show that at most in their text. */
+  public static boolean isOpaque(Class<?> type) {
+    return OPAQUE.get(type);
   }
 
   /** Whether a container has its elements in fields of the JDK, which only its methods reveal. */

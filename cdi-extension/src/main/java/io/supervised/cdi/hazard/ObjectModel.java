@@ -9,6 +9,7 @@ import io.supervised.cdi.hazard.Worklist.Cell;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EventObject;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,6 +48,19 @@ final class ObjectModel {
 
   /** An object that the JDK may call back through an interface. */
   record Hook(Node target, Class<?> type) {}
+
+  /**
+   * The code that makes a change.
+   *
+   * @param locks whether its method takes a lock
+   * @param internal see {@link Effect}
+   */
+  record Writer(boolean locks, boolean internal) {
+
+    Effect effect(Class<?> owner, @Nullable Field field) {
+      return new Effect(locks ? Action.CHANGE_UNDER_LOCK : Action.CHANGE, owner, field, internal);
+    }
+  }
 
   /** Some objects that the analysis does not tell apart. */
   final class Node {
@@ -191,13 +205,11 @@ final class ObjectModel {
     return holderOfFields(owner).anyField.get();
   }
 
-  void write(Node owner, Field field, Collection<Node> values, boolean locks) {
+  void write(Node owner, Field field, Collection<Node> values, Writer writer) {
     Node holder = holderOfFields(owner);
     fieldOf(holder, field).addAll(values);
     holder.anyField.addAll(values);
-    if (owner.origin == Origin.ARGUMENT) {
-      owner.route().effects.add(new Effect(change(locks), field.getDeclaringClass(), field));
-    }
+    add(owner, writer.effect(field.getDeclaringClass(), field));
   }
 
   private Node holderOfFields(Node owner) {
@@ -206,10 +218,6 @@ final class ObjectModel {
 
   private Cell<Node> fieldOf(Node holder, Field field) {
     return holder.fields.computeIfAbsent(field, first -> work.cell());
-  }
-
-  private static Action change(boolean locks) {
-    return locks ? Action.CHANGE_UNDER_LOCK : Action.CHANGE;
   }
 
   Set<Node> elementsOf(Node container) {
@@ -237,6 +245,7 @@ final class ObjectModel {
             && !type.isArray()
             && !ObjectKinds.isContainer(type)
             && !Map.Entry.class.isAssignableFrom(type)
+            && type != EventObject.class
             && type != Optional.class);
   }
 
@@ -246,11 +255,13 @@ final class ObjectModel {
   }
 
   /** Changes the content of a container that is known as a {@code type}, and of all that it is a view of. */
-  void change(Node container, Class<?> type, Collection<Node> stored, boolean locks) {
+  void change(Node container, Class<?> type, Collection<Node> stored, Writer writer) {
     for (Node each : withSources(container)) {
       (each.isOutside() ? unknown : each).elements.addAll(stored);
       if (ObjectKinds.hasContent(type)) {
-        act(each, change(locks), each.equals(container) && !type.isArray() ? type : Object.class);
+        add(
+            each,
+            writer.effect(each.equals(container) && !type.isArray() ? type : Object.class, null));
       }
     }
   }
@@ -260,8 +271,12 @@ final class ObjectModel {
   }
 
   void act(Node node, Action action, Class<?> type) {
+    add(node, new Effect(action, type, null, false));
+  }
+
+  private static void add(Node node, Effect effect) {
     if (node.origin == Origin.ARGUMENT) {
-      node.route().effects.add(new Effect(action, type, null));
+      node.route().effects.add(effect);
     }
   }
 

@@ -20,6 +20,8 @@ public final class Route {
     CHANGE,
     /** A change in a method that takes a lock, which suggests that other threads change the object too. */
     CHANGE_UNDER_LOCK,
+    /** Calls a command of the JDK on an object that has no elements, and whose fields are inaccessible. */
+    CHANGE_OPAQUE,
     /** Looks up a key, which changes a map in access order. */
     REORDER,
     /** Advances the object, if it is a cursor. */
@@ -30,8 +32,12 @@ public final class Route {
     EXPOSE_UNDER_LOCK
   }
 
-  /** An action on a field of an instance of the owner, or on its content if the field is null. */
-  record Effect(Action action, Class<?> owner, @Nullable Field field) {}
+  /**
+   * An action on a field of an instance of the owner, or on its content if the field is null.
+   *
+   * @param internal whether a library does it for its own purposes, as when a query fills a cache
+   */
+  record Effect(Action action, Class<?> owner, @Nullable Field field, boolean internal) {}
 
   /** A class whose instance was found on the route with these steps. */
   public record Sighting(List<Object> steps, Class<?> type) {}
@@ -77,8 +83,14 @@ public final class Route {
 
   /** Whether the method can do that to a field of an object, or to its content if the field is null. */
   public boolean can(Action action, Object object, @Nullable Field field) {
+    return can(action, object, field, true);
+  }
+
+  /** As {@link #can(Action, Object, Field)}, with or without what libraries do for their own purposes. */
+  public boolean can(Action action, Object object, @Nullable Field field, boolean withInternal) {
     for (Effect effect : effects) {
       if (effect.action() == action
+          && (withInternal || !effect.internal())
           && (field == null ? effect.field() == null : field.equals(effect.field()))
           && effect.owner().isInstance(object)) {
         return true;

@@ -155,7 +155,7 @@ final class VirtualCalls {
         toContract();
       } else if (!byJdk) {
         files.contractOf(named).operands().get(0).actions().stream()
-            .filter(action -> action != Action.CHANGE)
+            .filter(action -> action != Action.CHANGE && action != Action.CHANGE_OPAQUE)
             .forEach(action -> model.act(receiver, action, type));
         results.addAll(finder.cannotFollow(call.on(model.unknown), named));
       }

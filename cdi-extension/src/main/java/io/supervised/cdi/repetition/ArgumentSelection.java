@@ -14,14 +14,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects what a method can change in its arguments: the parts that its code writes, and all within an object that it
- * exposes to other code. The resources and thread-safe objects of libraries are omitted, because those change their
- * caches and counters whenever they are used. Not thread-safe.
+ * exposes to other code. It omits the resources of libraries, and what their thread-safe objects change for their own
+ * purposes, because those fill their caches and counters whenever they are used. Not thread-safe.
  */
 final class ArgumentSelection implements ObjectSnapshot.Selection {
+
+  /** The number of exposed fields and containers that one call remembers. */
+  static final int MAX_EXPOSED = 20_000;
 
   private final ApplicationClasses application;
   private final boolean withExposed;
   private final Map<Class<?>, Boolean> own = new HashMap<>();
+  private int exposedParts;
 
   /**
    * How the method reaches an object.
@@ -29,8 +33,10 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
    * @param route null if the object is exposed
    * @param locked whether it is exposed in a method that takes a lock
    * @param inLibrary whether the last object on the way that is not the JDK's is a library's
+   * @param inService whether it lies within a thread-safe object of a library, with none of the application in between
    */
-  private record Position(@Nullable Route route, boolean locked, boolean inLibrary) {}
+  private record Position(
+      @Nullable Route route, boolean locked, boolean inLibrary, boolean inService) {}
 
   /** Without {@code withExposed}, the code that cannot be followed counts as reading. */
   ArgumentSelection(ApplicationClasses application, boolean withExposed) {
@@ -40,13 +46,24 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
 
   ObjectSnapshot record(MethodEffects effects, @Nullable Object[] arguments) {
     ObjectSnapshot snapshot = new ObjectSnapshot(this);
+    exposedParts = 0;
     for (int at = 0; at < arguments.length; at++) {
       Route route = effects.parameters().get(at);
       if (route.leadsToEffect()) {
-        snapshot.add(new Position(route, false, false), arguments[at]);
+        snapshot.add(new Position(route, false, false, false), arguments[at]);
       }
     }
     return snapshot;
+  }
+
+  /** Whether the last snapshot has only a fingerprint of some parts. */
+  boolean hasOmittedParts() {
+    return exposedParts > MAX_EXPOSED;
+  }
+
+  @Override
+  public boolean hasRoom(Object source) {
+    return ((Position) source).route() != null || ++exposedParts <= MAX_EXPOSED;
   }
 
   /** Whether only code that cannot be followed may change a part. */
@@ -85,31 +102,59 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
   public boolean enters(Object source, Object object) {
     Position position = (Position) source;
     Class<?> type = object.getClass();
-    if (isOwn(type)) {
-      return !position.inLibrary() || application.contains(type) || !ObjectKinds.isThreadSafe(type);
-    } else if (position.inLibrary() && ObjectKinds.isThreadSafe(type)) {
+    if (ObjectKinds.isOpaque(type) && ObjectKinds.fieldsOf(type).isEmpty()) {
       return false;
+    } else if (position.route() != null) {
+      return !isOfLibrary(type) || !ObjectKinds.isResource(type);
     }
-    return !isOfLibrary(type)
-        || !(position.route() == null ? ObjectKinds.isService(type) : ObjectKinds.isResource(type));
+    return !beginsService(position, type) && !(isOfLibrary(type) && ObjectKinds.isService(type));
+  }
+
+  private boolean beginsService(Position position, Class<?> type) {
+    return ObjectKinds.isThreadSafe(type)
+        && !application.contains(type)
+        && (position.inLibrary() || isOfLibrary(type));
+  }
+
+  private boolean isOfService(Position position, Class<?> type) {
+    return position.inService() ? !application.contains(type) : beginsService(position, type);
+  }
+
+  private static boolean isOpaqueChange(Route route, Object object) {
+    return ObjectKinds.isOfJdk(object.getClass()) && route.can(Action.CHANGE_OPAQUE, object, null);
+  }
+
+  @Override
+  public @Nullable Object formOf(Object source, Object object) {
+    Position position = (Position) source;
+    Route route = position.route();
+    return ObjectKinds.isOpaque(object.getClass())
+            && !position.inService()
+            && (route == null
+                || isOpaqueChange(route, object)
+                || furtherSource(source, object) != null)
+        ? object.toString()
+        : null;
   }
 
   @Override
   public @Nullable Object sourceWithin(Object source, Object object, @Nullable Field field) {
     Position position = (Position) source;
     Class<?> type = object.getClass();
-    if (!isAccessible(position, type, field)
-        || (field != null && isOfLibrary(type) && ObjectKinds.isThreadSafe(type))) {
+    if (!isAccessible(position, type, field)) {
       return null;
     }
     boolean inLibrary = field == null
         ? position.inLibrary()
         : !application.contains(type) && (position.inLibrary() || isOfLibrary(type));
+    boolean inService = isOfService(position, type);
     if (position.route() == null) {
-      return new Position(null, position.locked(), inLibrary);
+      return new Position(null, position.locked(), inLibrary, inService);
     }
     Route next = position.route().through(field);
-    return next == null || !next.leadsToEffect() ? null : new Position(next, false, inLibrary);
+    return next == null || !next.leadsToEffect()
+        ? null
+        : new Position(next, false, inLibrary, inService);
   }
 
   /** The exposed container of a library is read and reset through its methods alone. */
@@ -128,7 +173,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     }
     boolean locked = route.can(Action.EXPOSE_UNDER_LOCK, object, null);
     return locked || route.can(Action.EXPOSE, object, null)
-        ? new Position(null, locked, position.inLibrary())
+        ? new Position(null, locked, position.inLibrary(), position.inService())
         : null;
   }
 
@@ -143,19 +188,24 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     Position position = (Position) source;
     Class<?> type = object.getClass();
     Route route = position.route();
-    if (route == null) {
-      return isAccessible(position, type, field);
-    }
-    boolean onlyUnderLock = field != null && isOfLibrary(type) && ObjectKinds.isThreadSafe(type);
-    return ((!onlyUnderLock && route.can(Action.CHANGE, object, field))
-            || route.can(Action.CHANGE_UNDER_LOCK, object, field))
-        && isAccessible(position, type, field);
+    boolean ofService = isOfService(position, type);
+    boolean changes = route == null
+        ? !ofService
+        : route.can(Action.CHANGE, object, field, !ofService)
+            || (field != null && !ofService && isOpaqueChange(route, object))
+            || route.can(
+                Action.CHANGE_UNDER_LOCK,
+                object,
+                field,
+                !ofService || (field != null && !position.inService()));
+    return changes && isAccessible(position, type, field);
   }
 
   @Override
   public boolean remembersOrder(Object source, Object object) {
     Route route = ((Position) source).route();
     return route != null
+        && !((Position) source).inService()
         && object instanceof LinkedHashMap
         && route.can(Action.REORDER, object, null);
   }
@@ -166,6 +216,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     Route route = position.route();
     Class<?> type = object.getClass();
     return ObjectKinds.isCursor(type)
+        && (!position.inService() || application.contains(type))
         && (route == null
             ? !isOwn(type) || ObjectKinds.inheritsElements(type)
             : route.can(Action.ADVANCE, object, null) && !route.can(Action.REWIND, object, null));

@@ -82,7 +82,7 @@ final class ArgumentSurvey {
       // One more than the allowance shows that it is exceeded.
       int limit =
           ofElements.leadsToEffect() ? Integer.MAX_VALUE : Math.max(allowance, allowance + 1);
-      for (Object element : ObjectSnapshot.elementsOf(object, limit)) {
+      for (Object element : Content.elementsOf(object, limit)) {
         reach(ofElements, element);
       }
     }

@@ -177,7 +177,8 @@ final class InterceptedCall {
       previous.prepareRepetition(unit, invocation);
     }
     hiddenConflict = null;
-    try (OriginalArguments arguments = new OriginalArguments(invocation, units::code)) {
+    try (OriginalArguments arguments =
+        new OriginalArguments(invocation, units::code, units::hazards)) {
       Run run = new Run(unit, arguments);
       last = run;
       // An asynchronous interceptor has left the thread on which the unit would have begun.
@@ -335,7 +336,7 @@ final class InterceptedCall {
       if (!((calls == null || calls.rollBack()) && (savepoint == null || savepoint.rollBack()))) {
         refuse(RepetitionLog.LOG.notUndone(name(), failure));
       } else if (withArguments) {
-        refuseUnless(() -> arguments.reset(units.hazards()));
+        refuseUnless(arguments::reset);
       } else {
         refuseUnless(arguments::rollBackCaller);
       }
@@ -355,7 +356,7 @@ final class InterceptedCall {
         continueAfter(true);
       }
       if (undone && sameArguments) {
-        arguments.reset(units.hazards());
+        arguments.reset();
       }
     }
 

@@ -2,38 +2,20 @@ package io.supervised.cdi.repetition;
 
 import io.supervised.cdi.hazard.ObjectKinds;
 import io.supervised.engine.codec.reflect.ObjectPath;
-import java.io.ByteArrayOutputStream;
-import java.io.StringWriter;
-import java.lang.ref.Reference;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.nio.Buffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Calendar;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Date;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.StringJoiner;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +69,14 @@ public final class ObjectSnapshot {
     /** Whether an object is a cursor that will have been advanced. */
     boolean isConsumed(Object source, Object object);
 
-    /** A value that changes with an object of a library; null if there is none. */
-    default @Nullable Object formOf(Object object) {
+    /** A value that changes with an object whose state is hidden; null if there is none. */
+    default @Nullable Object formOf(Object source, Object object) {
       return null;
+    }
+
+    /** Asked once for each chosen part. Without room, the snapshot adds only a fingerprint of that part. */
+    default boolean hasRoom(Object source) {
+      return true;
     }
   }
 
@@ -126,6 +113,9 @@ public final class ObjectSnapshot {
 
   /** The cursors and shared queues, each with whether it has lost an element. */
   final List<Part> inputs = new ArrayList<>();
+
+  /** That of the parts for which the selection has had no room. */
+  final Fingerprint omitted = new Fingerprint();
 
   public ObjectSnapshot(Selection selection) {
     this.selection = selection;
@@ -220,7 +210,7 @@ public final class ObjectSnapshot {
     if (ofElements == null && !content && !order) {
       return;
     }
-    Object[] elements = elementsOf(object);
+    Object[] elements = Content.elementsOf(object);
     for (Object element : elements) {
       reach(element, ofElements, place.shared(), place.outermost());
     }
@@ -230,14 +220,14 @@ public final class ObjectSnapshot {
       parts.add(new Part(
           place,
           null,
-          () -> isReordered(elements, elementsOf(object)),
-          () -> refill((Map<?, ?>) object, elements)));
+          () -> isReordered(elements, Content.elementsOf(object)),
+          () -> Content.refill((Map<?, ?>) object, elements)));
     }
   }
 
   /** Any other change is that of another thread. */
   private static boolean isReordered(Object[] before, Object[] now) {
-    return !areSame(before, now)
+    return !Content.areSame(before, now)
         && before.length == now.length
         && entriesOf(before).equals(entriesOf(now));
   }
@@ -260,10 +250,14 @@ public final class ObjectSnapshot {
         selection.sourceWithin(place.source(), owner, field),
         captures || place.shared(),
         place.container());
-    if (!Modifier.isFinal(field.getModifiers())
-        && selection.remembers(place.source(), owner, field)) {
+    if (Modifier.isFinal(field.getModifiers())
+        || !selection.remembers(place.source(), owner, field)) {
+      return;
+    } else if (!selection.hasRoom(place.source())) {
+      omitted.addValue(value);
+    } else {
       parts.add(new Part(
-          place, field, () -> !isSame(value, ObjectPath.valueOf(field, owner)), () -> {
+          place, field, () -> !Content.isSame(value, ObjectPath.valueOf(field, owner)), () -> {
             try {
               field.set(owner, value);
             } catch (IllegalAccessException impossible) {
@@ -273,155 +267,30 @@ public final class ObjectSnapshot {
     }
   }
 
-  private static Object[] elementsOf(Object object) {
-    return elementsOf(object, Integer.MAX_VALUE);
-  }
-
-  /** Returns at least the given number of elements, if there are as many. A map has each key before its value. */
-  @SuppressWarnings("NullAway") // the elements can be null
-  static Object[] elementsOf(Object object, int limit) {
-    List<@Nullable Object> elements = new ArrayList<>(0);
-    try {
-      if (object instanceof Collection<?> collection) {
-        return collection.size() <= limit
-            ? collection.toArray()
-            : collection.stream().limit(limit).toArray();
-      } else if (object instanceof Object[] array) {
-        return Arrays.copyOf(array, Math.min(array.length, limit));
-      } else if (object instanceof Map<?, ?> map && map.size() <= limit) {
-        map.forEach((key, value) -> Collections.addAll(elements, key, value));
-      } else if (object instanceof Map<?, ?> map) {
-        map.entrySet().stream()
-            .limit(limit)
-            .forEach(entry -> Collections.addAll(elements, entry.getKey(), entry.getValue()));
-      } else if (object instanceof CompletableFuture<?> future) {
-        elements.add(future.isCompletedExceptionally() ? null : future.getNow(null));
-      } else if (object instanceof Reference<?> reference) {
-        elements.add(reference.get());
-      } else if (object instanceof Map.Entry<?, ?> entry) {
-        Collections.addAll(elements, entry.getKey(), entry.getValue());
-      } else if (object instanceof Optional<?> optional) {
-        elements.add(optional.orElse(null));
-      } else if (object instanceof AtomicReference<?> reference) {
-        elements.add(reference.get());
-      }
-      return elements.toArray();
-    } catch (RuntimeException changedOrDetached) {
-      return new Object[] {new Unread()};
-    }
-  }
-
-  /** Stands for the elements of a container that another thread is changing, or that cannot load them. */
-  private static final class Unread {}
-
-  @SuppressWarnings({"JavaUtilDate", "JdkObsolete", "unchecked"
-  }) // an object gets back only what it has had
   private void rememberContent(Place place, Object[] elements) {
     Object object = place.object();
-    String type = object.getClass().getName();
-    Consumer<@Nullable Runnable> byElements = reset ->
-        parts.add(new Part(place, null, () -> !areSame(elements, elementsOf(object)), reset));
-    if (type.startsWith("java.util.ImmutableCollections")
-        || type.startsWith("java.util.Collections$Unmodifiable")
-        || object instanceof CompletableFuture) {
+    Content content = Content.of(object, elements);
+    if (content == null) {
       return;
-    } else if (object instanceof AtomicReference
-        || (elements.length == 1 && elements[0] instanceof Unread)) {
-      byElements.accept(null);
-    } else if (object instanceof Collection<?> collection) {
-      byElements.accept(() -> refill((Collection<Object>) collection, Arrays.asList(elements)));
-      if (object instanceof Queue && place.shared()) {
-        inputs.add(new Part(place, null, () -> collection.size() < elements.length, null));
-      }
-    } else if (object instanceof Map<?, ?> map) {
-      byElements.accept(() -> refill(map, elements));
-    } else if (object instanceof Map.Entry<?, ?> entry) {
-      byElements.accept(() -> ((Map.Entry<?, Object>) entry).setValue(elements[1]));
-    } else if (object instanceof Object[] array) {
-      byElements.accept(() -> System.arraycopy(elements, 0, array, 0, array.length));
-    } else if (object.getClass().isArray()) {
-      int length = Array.getLength(object);
-      Object copy = Array.newInstance(object.getClass().getComponentType(), length);
-      System.arraycopy(object, 0, copy, 0, length);
-      parts.add(new Part(
-          place,
-          null,
-          () -> !Objects.deepEquals(copy, object),
-          () -> System.arraycopy(copy, 0, object, 0, length)));
-    } else if (object instanceof Calendar calendar) {
-      remember(place, calendar::getTimeInMillis, calendar::setTimeInMillis);
-    } else if (object instanceof Date date) {
-      remember(place, date::getTime, date::setTime);
-    } else if (object instanceof BitSet bits) {
-      remember(place, bits::clone, before -> {
-        bits.clear();
-        bits.or((BitSet) before);
-      });
-    } else if (object instanceof StringBuilder text) {
-      remember(place, text::toString, (String before) -> text.replace(0, text.length(), before));
-    } else if (object instanceof StringWriter writer) {
-      remember(place, writer::toString, (String before) -> {
-        writer.getBuffer().setLength(0);
-        writer.write(before);
-      });
-    } else if (object instanceof ByteArrayOutputStream bytes) {
-      byte[] before = bytes.toByteArray();
-      parts.add(new Part(place, null, () -> !Arrays.equals(before, bytes.toByteArray()), () -> {
-        bytes.reset();
-        bytes.writeBytes(before);
-      }));
-    } else if (object instanceof Buffer buffer) {
-      remember(place, () -> buffer.position(), (Integer before) -> buffer.position(before));
-    } else if (object instanceof StringJoiner
-        || object instanceof StringBuffer
-        || object.getClass().getPackage() == AtomicReference.class.getPackage()) {
-      this.<String>remember(place, object::toString, null);
+    } else if (selection.hasRoom(place.source())) {
+      parts.add(new Part(place, null, () -> content.hasChangedIn(object), content.reset()));
+    } else {
+      omitted.addState(content.state());
+    }
+    if (object instanceof Queue<?> queue && place.shared() && content.reset() != null) {
+      inputs.add(new Part(place, null, () -> queue.size() < elements.length, null));
     }
   }
 
   private void rememberForm(Place place) {
-    Object form = selection.formOf(place.object());
-    if (form != null) {
-      parts.add(new Part(place, null, () -> !form.equals(selection.formOf(place.object())), null));
-    }
-  }
-
-  private <V> void remember(Place place, Supplier<V> value, @Nullable Consumer<V> setter) {
-    V before = value.get();
-    parts.add(new Part(
-        place,
-        null,
-        () -> !before.equals(value.get()),
-        setter == null ? null : () -> setter.accept(before)));
-  }
-
-  @SuppressWarnings("unchecked") // the map gets back only what it has had
-  private static void refill(Map<?, ?> map, Object[] keysAndValues) {
-    map.clear();
-    for (int at = 0; at < keysAndValues.length; at += 2) {
-      ((Map<Object, Object>) map).put(keysAndValues[at], keysAndValues[at + 1]);
-    }
-  }
-
-  private static <E> void refill(Collection<E> collection, List<E> content) {
-    if (collection instanceof List<E> list && list.size() == content.size()) {
-      Collections.copy(list, content); // its size may be fixed
+    Object form = selection.formOf(place.source(), place.object());
+    if (form == null) {
+      return;
+    } else if (selection.hasRoom(place.source())) {
+      parts.add(new Part(
+          place, null, () -> !form.equals(selection.formOf(place.source(), place.object())), null));
     } else {
-      collection.addAll(content); // a view of a map throws before it loses anything
-      collection.clear();
-      collection.addAll(content);
+      omitted.addState(form);
     }
-  }
-
-  static boolean areSame(@Nullable Object[] before, @Nullable Object[] now) {
-    return before.length == now.length
-        && IntStream.range(0, now.length).allMatch(at -> isSame(before[at], now[at]));
-  }
-
-  private static boolean isSame(@Nullable Object before, @Nullable Object now) {
-    return before == now
-        || (before != null
-            && (ObjectKinds.isValue(before.getClass()) || before instanceof Map.Entry)
-            && before.equals(now));
   }
 }

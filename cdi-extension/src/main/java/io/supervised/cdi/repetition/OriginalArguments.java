@@ -1,6 +1,7 @@
 package io.supervised.cdi.repetition;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.function.Predicate.not;
 
 import io.supervised.NotExecutedException;
 import io.supervised.cdi.hazard.ApplicationClasses;
@@ -17,12 +18,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,7 @@ final class OriginalArguments implements AutoCloseable {
 
   private final Method method;
   private final @Nullable Object[] arguments;
+  private final Supplier<Hazards> hazards;
 
   /** Null if all arguments are immutable. */
   private final @Nullable Recording recording;
@@ -76,7 +80,9 @@ final class OriginalArguments implements AutoCloseable {
     volatile boolean byTwoThreads;
   }
 
-  OriginalArguments(InvocationContext invocation, Supplier<CodeDecisions> code) {
+  OriginalArguments(
+      InvocationContext invocation, Supplier<CodeDecisions> code, Supplier<Hazards> hazards) {
+    this.hazards = hazards;
     this.method = invocation.getMethod();
     this.arguments = invocation.getParameters().clone();
     this.recording = areValues(arguments) ? null : new Recording(code.get());
@@ -86,6 +92,14 @@ final class OriginalArguments implements AutoCloseable {
     if (recording != null) {
       recording.snapshot.parts.forEach(
           part -> uses.computeIfAbsent(new PartKey(part), OriginalArguments::register));
+      if (recording.tooLarge) {
+        hazards
+            .get()
+            .warn(
+                method,
+                RepetitionLog.LOG.exposesTooMuch(
+                    RepetitionLog.nameOf(method), ArgumentSelection.MAX_EXPOSED));
+      }
     }
   }
 
@@ -124,7 +138,7 @@ final class OriginalArguments implements AutoCloseable {
 
   /** Whether an invocation has these arguments, and not others that an interceptor has set. */
   boolean areThoseOf(InvocationContext invocation) {
-    return ObjectSnapshot.areSame(arguments, invocation.getParameters());
+    return Content.areSame(arguments, invocation.getParameters());
   }
 
   /** The arguments themselves. */
@@ -138,7 +152,7 @@ final class OriginalArguments implements AutoCloseable {
    *
    * @throws NotExecutedException if a repetition would miss a part of its input
    */
-  void reset(Hazards hazards) {
+  void reset() {
     if (recording == null) {
       return;
     }
@@ -148,35 +162,62 @@ final class OriginalArguments implements AutoCloseable {
       } else if (!ArgumentSelection.isExposed(input)) {
         throw consumed(typeOf(input));
       }
-      hazards.report(
-          method, RepetitionLog.LOG.inputExposed(RepetitionLog.nameOf(method), typeOf(input)));
+      hazards
+          .get()
+          .report(
+              method, RepetitionLog.LOG.inputExposed(RepetitionLog.nameOf(method), typeOf(input)));
     }
     resetCaller();
-    boolean anyReset = false;
-    for (Part part : recording.snapshot.changedParts()) {
-      boolean byTwoThreads = requireNonNull(uses.get(new PartKey(part))).byTwoThreads;
-      // The immutable object of a library may cache its hash code or a view in a plain field.
-      if (part.reset() == null
-          || part.place().shared()
-          || ArgumentSelection.isChangedUnderLock(part)
-          || (byTwoThreads && !recording.isFieldOfLibrary(part))) {
-        hazards.report(
-            method,
-            RepetitionLog.LOG.sharedArgumentChanged(RepetitionLog.nameOf(method), typeOf(part)));
-      } else if (!byTwoThreads && part.changed().getAsBoolean()) {
-        reset(part);
-        anyReset = true;
-        if (ArgumentSelection.isExposed(part)) {
-          hazards.warn(
-              method,
-              RepetitionLog.LOG.exposedArgumentReset(RepetitionLog.nameOf(method), typeOf(part)));
-        }
-      }
-    }
+    List<Part> changed = recording.snapshot.changedParts();
+    List<Part> followed =
+        changed.stream().filter(not(ArgumentSelection::isExposed)).toList();
+    boolean anyReset = resetAll(followed);
+    // A part can be both followed and exposed.
+    Set<PartKey> handled = followed.stream().map(PartKey::new).collect(Collectors.toSet());
+    List<Part> exposed = changed.stream()
+        .filter(part -> !handled.contains(new PartKey(part)) && part.changed().getAsBoolean())
+        .toList();
+    recording.checkExposed(exposed);
+    anyReset |= resetAll(exposed);
     if (anyReset) {
       recording.snapshot.parts.stream().filter(ObjectSnapshot::missesOwnKey).forEach(this::reset);
     }
     recording.checkOmittedObjects();
+  }
+
+  /** Resets the parts that belong to this call alone, and reports the others. Returns whether it has reset any. */
+  private boolean resetAll(List<Part> changed) {
+    boolean anyReset = false;
+    for (Part part : changed) {
+      boolean byTwoThreads = requireNonNull(uses.get(new PartKey(part))).byTwoThreads;
+      // The immutable object of a library may cache its hash code or a view in a plain field.
+      if (!canReset(part) || (byTwoThreads && !requireNonNull(recording).isFieldOfLibrary(part))) {
+        hazards
+            .get()
+            .report(
+                method,
+                RepetitionLog.LOG.sharedArgumentChanged(
+                    RepetitionLog.nameOf(method), typeOf(part)));
+      } else if (!byTwoThreads && part.changed().getAsBoolean()) {
+        reset(part);
+        anyReset = true;
+        if (ArgumentSelection.isExposed(part)) {
+          hazards
+              .get()
+              .warn(
+                  method,
+                  RepetitionLog.LOG.exposedArgumentReset(
+                      RepetitionLog.nameOf(method), typeOf(part)));
+        }
+      }
+    }
+    return anyReset;
+  }
+
+  private static boolean canReset(Part part) {
+    return part.reset() != null
+        && !part.place().shared()
+        && !ArgumentSelection.isChangedUnderLock(part);
   }
 
   private static String typeOf(Part part) {
@@ -213,6 +254,9 @@ final class OriginalArguments implements AutoCloseable {
 
     final ObjectSnapshot snapshot;
 
+    /** Whether the snapshot has only a fingerprint of some exposed parts. */
+    final boolean tooLarge;
+
     /** That of the calling child, if the arguments lead to it. */
     @Nullable
     Object instance;
@@ -223,7 +267,7 @@ final class OriginalArguments implements AutoCloseable {
     private final ArgumentSelection selection = new ArgumentSelection(
         ApplicationClasses.of(method.getDeclaringClass()),
         !Hazards.accepts(method, RepetitionLog.INPUT_EXPOSED));
-    private final Set<Sighting> sightings;
+    private final MethodEffects recorded;
 
     /** Whether the last survey has seen all objects. */
     private boolean complete;
@@ -235,9 +279,23 @@ final class OriginalArguments implements AutoCloseable {
           lambdas.add(each.getClass());
         }
       }
-      MethodEffects effects = effects(SAMPLE);
-      this.sightings = effects.sightings();
-      this.snapshot = selection.record(effects, arguments);
+      this.recorded = effects(SAMPLE);
+      this.snapshot = selection.record(recorded, arguments);
+      this.tooLarge = selection.hasOmittedParts();
+    }
+
+    /** Refuses the repetition if code that cannot be followed may have made a change which cannot be undone. */
+    void checkExposed(List<Part> changed) {
+      for (Part part : changed) {
+        if (tooLarge || !canReset(part)) {
+          throw RepetitionLog.LOG.exposedArgumentChanged(
+              RepetitionLog.nameOf(method), "the " + typeOf(part));
+        }
+      }
+      if (tooLarge && !selection.record(recorded, arguments).omitted.matches(snapshot.omitted)) {
+        throw RepetitionLog.LOG.exposedArgumentChanged(
+            RepetitionLog.nameOf(method), "one of the many objects");
+      }
     }
 
     /** An object of a new class can bring further code, and so lead to further objects. */
@@ -270,14 +328,14 @@ final class OriginalArguments implements AutoCloseable {
       if (complete) {
         return;
       }
-      Set<PartKey> recorded = new HashSet<>(uses.keySet());
-      snapshot.inputs.forEach(input -> recorded.add(new PartKey(input)));
+      Set<PartKey> known = new HashSet<>(uses.keySet());
+      snapshot.inputs.forEach(input -> known.add(new PartKey(input)));
       MethodEffects effects = effects(Integer.MAX_VALUE);
-      if (!effects.sightings().equals(sightings)) {
+      if (!effects.sightings().equals(recorded.sightings())) {
         ObjectSnapshot whole = selection.record(effects, arguments);
         for (Part part :
             Stream.concat(whole.inputs.stream(), whole.parts.stream()).toList()) {
-          if (!recorded.contains(new PartKey(part))) {
+          if (!known.contains(new PartKey(part))) {
             complete = false;
             throw consumed(typeOf(part));
           }

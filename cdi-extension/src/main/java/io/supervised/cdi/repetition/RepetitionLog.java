@@ -34,8 +34,8 @@ interface RepetitionLog extends BasicLogger {
   @Message(
       id = 8611,
       value =
-          "%s runs again with a changed %s in its arguments, which the node does not reset because other threads"
-              + " may use it. Pass values, and return the result")
+          "%s runs again with a changed %s in its arguments, which other threads may use, or which the node"
+              + " cannot reset. Pass values, and return the result")
   String sharedArgumentChanged(String method, String type);
 
   @Message(
@@ -99,4 +99,20 @@ interface RepetitionLog extends BasicLogger {
               + " node cannot follow. If that code only reads and other threads make such changes, add"
               + " @AcceptUnsafe(\"SUPV08620\")")
   String exposedArgumentReset(String method, String type);
+
+  @Message(
+      id = 8622,
+      value =
+          "%s was rolled back and cannot run again, because its arguments have reached code that the node cannot follow,"
+              + " and it cannot undo a change to %s in them. Pass that code only what it needs, or add"
+              + " @AcceptUnsafe(\"SUPV08620\") if it only reads")
+  NotExecutedException exposedArgumentChanged(String method, String what);
+
+  @Message(
+      id = 8623,
+      value =
+          "%s passes more than %d fields and collections to code that the node cannot follow. Each call must read them all,"
+              + " and fails after a conflict if one has changed. Pass that code only what it needs, or add"
+              + " @AcceptUnsafe(\"SUPV08620\") if it only reads")
+  String exposesTooMuch(String method, int limit);
 }

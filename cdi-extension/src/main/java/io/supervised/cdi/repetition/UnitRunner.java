@@ -55,11 +55,11 @@ final class UnitRunner implements Serializable {
     Class<?> bean = invocation.getTarget().getClass();
     Method method = invocation.getMethod();
     AtomicBoolean attempted = new AtomicBoolean();
-    OriginalArguments arguments = new OriginalArguments(invocation, this::code);
+    OriginalArguments arguments = new OriginalArguments(invocation, this::code, this::hazards);
     try (arguments) {
       return supervisor().runUnit(bean, method, () -> {
         if (attempted.getAndSet(true)) {
-          arguments.reset(hazards());
+          arguments.reset();
           invocation.setParameters(arguments.values());
         }
         Object result = runOnce(invocation, body);

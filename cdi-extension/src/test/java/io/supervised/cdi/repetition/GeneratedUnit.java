@@ -33,7 +33,7 @@ record GeneratedUnit(
     }
 
     boolean isThreadSafe() {
-      return type.startsWith("Concurrent");
+      return type.startsWith("Concurrent") || type.startsWith("Ledger");
     }
   }
 
@@ -102,6 +102,14 @@ record GeneratedUnit(
           "new Box<>($in)",
           "argument.content()",
           "argument.fill(argument.content().subList(1, argument.content().size()));"),
+      new Holder(
+          "Ledger<Line>",
+          "new Ledger<>($in)",
+          "argument.entries()",
+          "argument.entries().remove(0);",
+          "argument.closeFirst();",
+          "argument.replace(argument.entries().subList(1, 3));"),
+      new Holder("EventObject", "new EventObject($in)", "((List<Line>) argument.getSource())"),
       new Holder("ImmutableList<Line>", "ImmutableList.copyOf($in)", "argument"),
       new Holder(
           "ListMultimap<String, Line>",
@@ -180,6 +188,14 @@ record GeneratedUnit(
           public T content() { return content; }
           public void fill(T next) { content = next; }
         }
+        public static class Ledger<T> {
+          private List<T> entries;
+          private volatile int reads;
+          public Ledger(List<T> entries) { this.entries = entries; }
+          public List<T> entries() { reads++; return entries; }
+          public void closeFirst() { entries.remove(0); }
+          public void replace(List<T> next) { entries = next; }
+        }
         public static <T> void each(Iterable<T> all, Consumer<T> action) { for (T each : all) action.accept(each); }
         public static void dropFirst(Iterable<?> all) { Iterator<?> at = all.iterator(); at.next(); at.remove(); }
         public static void call(Object target, String name) {
@@ -205,6 +221,7 @@ record GeneratedUnit(
       import java.util.stream.*;
       import org.tools.Tools;
       import org.tools.Tools.Box;
+      import org.tools.Tools.Ledger;
       """;
 
   private static final String MODEL = """

@@ -140,7 +140,7 @@ public class GeneratedUnitsTest {
     if (unit.holder().isThreadSafe()) {
       assertThat(catchThrowable(disturbed::call))
           .as("%s", unit)
-          .hasMessageStartingWith("SUPV08611");
+          .hasMessageMatching("SUPV086(11|22).*");
       assertThat(disturbed.balance()).isZero();
     } else {
       assertThat(List.of(disturbed.call(), disturbed.balance(), disturbed.digest()))

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.AcceptUnsafe;
+import io.supervised.NotExecutedException;
 import io.supervised.cdi.hazard.ApplicationCode;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.testing.LogCapture;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.interceptor.InvocationContext;
+import java.awt.Point;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.text.SimpleDateFormat;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -27,19 +30,23 @@ import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -243,6 +250,39 @@ class OriginalArgumentsTest {
       order.join().pay();
     }
 
+    void payAndShow(Order order) {
+      order.pay();
+      show(order);
+    }
+
+    void lookUpAndClear(Map<String, Order> orders) throws ReflectiveOperationException {
+      orders.get("order").pay();
+      Map.class.getMethod("clear").invoke(orders);
+    }
+
+    void countAndShow(AtomicInteger attempts) {
+      attempts.incrementAndGet();
+      show(attempts);
+    }
+
+    void payLastThroughReflection(List<Order> orders) throws ReflectiveOperationException {
+      payThroughReflection(orders.get(orders.size() - 1));
+    }
+
+    void record(LongSummaryStatistics amounts) {
+      amounts.accept(5);
+    }
+
+    long average(LongSummaryStatistics amounts, SimpleDateFormat format, Random random) {
+      random.setSeed(format.format(new Date(0)).length());
+      return amounts.getSum() / Math.max(1, amounts.getCount());
+    }
+
+    void move(Point corner) {
+      corner.x++;
+      corner.translate(0, 1);
+    }
+
     String lookAt(Matcher words, Random random) {
       return words.group() + random.nextInt();
     }
@@ -255,16 +295,22 @@ class OriginalArgumentsTest {
   }
 
   private static void repeat(Runnable byOthers, String name, Object... values) {
+    repeat(new Hazards(true), byOthers, name, values);
+  }
+
+  private static void repeat(Hazards hazards, Runnable byOthers, String name, Object... values) {
     Method unit = ReflectionSupport.findMethods(
             Units.class, each -> each.getName().equals(name), HierarchyTraversalMode.TOP_DOWN)
         .get(0);
     InvocationContext call =
         fake(InvocationContext.class, asked -> asked.equals("getMethod") ? unit : values);
     try (OriginalArguments arguments = new OriginalArguments(
-        call, () -> new ApplicationCode(fake(BeanManager.class, asked -> Set.of())))) {
+        call,
+        () -> new ApplicationCode(fake(BeanManager.class, asked -> Set.of())),
+        () -> hazards)) {
       ReflectionSupport.invokeMethod(unit, new Units(), values);
       byOthers.run();
-      arguments.reset(new Hazards(true));
+      arguments.reset();
     }
   }
 
@@ -375,11 +421,13 @@ class OriginalArgumentsTest {
 
   @Test
   void all_that_reaches_code_which_cannot_be_followed_is_reset_or_refused() {
+    Map<String, Order> orders = new LinkedHashMap<>(Map.of("order", order));
+    repeat("lookUpAndClear", orders);
+    assertThat(orders).containsValue(order);
+
     repeat("payThroughReflection", order);
     assertThat(order.open).isEqualTo(10);
 
-    assertThatThrownBy(() -> repeat("payThroughReflectionUnderLock", order))
-        .hasMessageStartingWith("SUPV08611");
     assertThatThrownBy(() -> repeat("show", new StringReader("tea")))
         .hasMessageStartingWith("SUPV08610");
     assertThatThrownBy(() -> repeat("show", List.of(new StringReader("tea"))))
@@ -387,10 +435,86 @@ class OriginalArgumentsTest {
   }
 
   @Test
+  void a_default_node_refuses_an_unseen_change_that_is_guarded_or_thread_safe() {
+    Hazards lenient = new Hazards(false);
+    AtomicInteger counter = new AtomicInteger();
+
+    assertThatThrownBy(() -> repeat(lenient, () -> {}, "payThroughReflectionUnderLock", order))
+        .isInstanceOf(NotExecutedException.class)
+        .hasMessageStartingWith("SUPV08622");
+    assertThatThrownBy(() -> repeat(lenient, counter::incrementAndGet, "show", counter))
+        .hasMessageStartingWith("SUPV08622");
+    assertThat(counter).hasValue(1);
+
+    repeat(lenient, () -> {}, "show", counter);
+    repeat(lenient, counter::incrementAndGet, "showOnly", counter);
+    assertThat(lenient.problems()).isEmpty();
+  }
+
+  @Test
+  void a_default_node_repeats_a_method_whose_own_code_counts_its_attempts() {
+    Hazards lenient = new Hazards(false);
+    AtomicInteger attempts = new AtomicInteger();
+
+    repeat(lenient, () -> {}, "countAndShow", attempts);
+
+    assertThat(attempts).hasValue(1);
+    assertThat(lenient.problems()).singleElement().asString().contains("SUPV08611");
+  }
+
+  private static List<Order> manyOrders() {
+    return Stream.generate(Order::new).limit(30_000).collect(Collectors.toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 29_999})
+  void a_change_within_too_many_objects_is_refused_and_not_erased(int changed) {
+    List<Order> orders = manyOrders();
+    Order other = orders.get(changed);
+
+    assertThatThrownBy(() -> repeat(other::pay, "show", orders))
+        .hasMessageStartingWith("SUPV08622");
+    assertThatThrownBy(() -> repeat(() -> other.notes.add("called"), "show", orders))
+        .hasMessageStartingWith("SUPV08622");
+    assertThatThrownBy(() -> repeat("payLastThroughReflection", orders))
+        .hasMessageStartingWith("SUPV08622");
+
+    assertThat(other.open).isLessThan(10);
+    assertThat(other.notes).containsExactly("called");
+  }
+
+  @Test
+  void a_method_with_too_many_objects_runs_again_if_only_its_own_code_has_changed_them() {
+    order.siblings.addAll(manyOrders());
+    LogCapture log = new LogCapture();
+    try {
+      repeat("payAndShow", order);
+
+      assertThat(order.open).isEqualTo(10);
+      assertThat(log.with("payAndShow")).singleElement().asString().contains("SUPV08623");
+    } finally {
+      log.close();
+    }
+  }
+
+  @Test
+  void a_change_to_another_object_of_the_jdk_is_reset_or_reported() {
+    Point corner = new Point(1, 1);
+    LongSummaryStatistics amounts = new LongSummaryStatistics();
+
+    repeat("move", corner);
+    assertThat(corner).isEqualTo(new Point(1, 1));
+    assertThatThrownBy(() -> repeat("record", amounts)).hasMessageStartingWith("SUPV08611");
+
+    repeat(() -> amounts.accept(1), "average", amounts, new SimpleDateFormat("y"), new Random());
+  }
+
+  @Test
   void the_node_warns_only_if_it_undoes_a_change_that_it_has_not_seen_in_the_code() {
     LogCapture log = new LogCapture();
     try {
       repeat("show", order);
+      repeat("payAndShow", order);
       assertThat(log.with("SUPV08621")).isEmpty();
 
       repeat(order::pay, "show", order);

@@ -6,6 +6,7 @@ import io.supervised.IdempotencyKey;
 import io.supervised.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,12 +24,24 @@ public class Broker {
   @Inject
   Entities<Fund> funds;
 
+  @Inject
+  Discounts discounts;
+
   private final Set<String> failed = ConcurrentHashMap.newKeySet();
 
   @UnitOfWork
   @Retry
   public void retried(String from, String to) {
     transfer(from, to);
+    failOnce(from);
+  }
+
+  @UnitOfWork
+  @Retry
+  public void discounted(String from, String to, List<Integer> prices) {
+    discounts.applyTo(prices);
+    funds.get(from).add(-prices.get(0));
+    funds.get(to).add(prices.get(0));
     failOnce(from);
   }
 

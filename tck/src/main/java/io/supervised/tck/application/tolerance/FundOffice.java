@@ -7,6 +7,8 @@ import io.supervised.tck.application.ToleranceCommands;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -33,6 +35,7 @@ public class FundOffice implements ToleranceCommands {
       case "entity-fallback" -> funds.get(from).replaced(to);
       case "entity-breaker" -> whileLocked(to, released -> payAfterConflicts(from, to, released));
       case "bean-retry" -> broker.retried(from, to);
+      case "bean-argument" -> broker.discounted(from, to, new ArrayList<>(List.of(15)));
       case "bean-fallback" -> broker.replaced(from, to);
       case "bean-breaker" -> whileLocked(to, released -> broker.guarded(from, to, released));
       case "bean-asynchronous" -> broker.later(from, to).toCompletableFuture().join();
