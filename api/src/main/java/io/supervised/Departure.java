@@ -7,7 +7,7 @@ package io.supervised;
  */
 public enum Departure {
 
-  /** The node has shut down in an orderly way, and has told the cluster so. */
+  /** The node has shut down gracefully, and has notified the cluster. */
   LEFT,
 
   /**

@@ -29,7 +29,7 @@ public interface HostedChild extends ChildContext {
   /** Whether the node refuses work that needs the store. */
   boolean isStoreRefusing();
 
-  /** Whether it stops, or has been told that it will. Unlike {@link #stopReason}, this does not count as a question of its work. */
+  /** Whether it stops, or its stop has been announced. Unlike {@link #stopReason}, this does not count as a question of its work. */
   boolean isAboutToStop();
 
   /** How to treat background work that has the turn, and fails now. */

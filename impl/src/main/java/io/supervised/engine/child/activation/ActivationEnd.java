@@ -260,8 +260,8 @@ final class ActivationEnd implements CommitContext.Ending {
       if (stopRequested || phase == Phase.ENDED) {
         return;
       }
-      reason =
-          reason == null ? why : reason; // first, because work that sees the request asks for it
+      // The reason comes first, because work that sees the request asks for it.
+      reason = reason == null ? why : reason;
       stopRequested = true;
       startStopTimeout(plan().stopTimeout());
       if (phase != Phase.ACTIVE) {
@@ -369,8 +369,8 @@ final class ActivationEnd implements CommitContext.Ending {
   /** Handles the return or the exception of the work loop. */
   void loopEnded(@Nullable Throwable thrown) {
     if (child.isTerminating() || isStopVisible()) {
-      return; // a stop request follows, after the outbox is delivered or the running calls have
-      // ended
+      // A stop request follows, after the outbox is delivered or the running calls have ended.
+      return;
     }
     ExitReason own = thrown == null ? ExitReason.NORMAL : ExitReason.CRASHED;
     ExitReason how = child.hasRunPermit() ? own : ExitReason.ASKED;

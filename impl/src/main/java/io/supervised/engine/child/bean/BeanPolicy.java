@@ -69,12 +69,6 @@ public record BeanPolicy(
         NodeLabels.NONE);
   }
 
-  /** Returns a copy with other node labels. */
-  public BeanPolicy withLabels(NodeLabels other) {
-    return new BeanPolicy(
-        restart, limit, shutdownTimeout, keepOn, groupPosition, rebalance, onDemand, other);
-  }
-
   /** Returns a copy for children that start on demand. */
   public BeanPolicy withOnDemand(OnDemand settings) {
     return new BeanPolicy(

@@ -33,8 +33,8 @@ public record JobPauseChange(String method, boolean paused, Instant now) {
     passivation.expireIfOverdue(child);
     return held.entry().map(entry -> {
       if (since(entry).isPresent() == paused) {
-        return segment.replyWhenReplicated(
-            child, Reply.DONE); // an earlier request may be unconfirmed
+        // An earlier request may be unconfirmed.
+        return segment.replyWhenReplicated(child, Reply.DONE);
       }
       // A resume counts as a use, in place of the runs that would have kept an entity from
       // expiring.

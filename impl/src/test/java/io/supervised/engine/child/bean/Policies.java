@@ -27,4 +27,18 @@ public final class Policies {
         policy.onDemand(),
         policy.labels());
   }
+
+  /** The default policy with node labels. */
+  public static BeanPolicy withLabels(NodeLabels labels) {
+    BeanPolicy usual = BeanPolicy.DEFAULT;
+    return new BeanPolicy(
+        usual.restart(),
+        usual.limit(),
+        usual.shutdownTimeout(),
+        usual.keepOn(),
+        usual.groupPosition(),
+        usual.rebalance(),
+        usual.onDemand(),
+        labels);
+  }
 }

@@ -70,7 +70,7 @@ class DeclaredLabelsTest {
   }
 
   private static BeanPolicy requiring(String... labels) {
-    return BeanPolicy.DEFAULT.withLabels(new NodeLabels(Set.of(labels), Set.of()));
+    return Policies.withLabels(new NodeLabels(Set.of(labels), Set.of()));
   }
 
   private SupervisedBean renderer(String node, BeanPolicy policy) {
@@ -156,8 +156,7 @@ class DeclaredLabelsTest {
 
   @Test
   void a_singleton_runs_on_the_node_with_the_most_preferred_labels() {
-    BeanPolicy policy =
-        BeanPolicy.DEFAULT.withLabels(new NodeLabels(Set.of(), Set.of("ssd", "east")));
+    BeanPolicy policy = Policies.withLabels(new NodeLabels(Set.of(), Set.of("ssd", "east")));
     ClusterSupervisor a = start("a", policy);
     assertThat(render(a)).isEqualTo(1);
     ClusterSupervisor b = start("b", policy, "ssd");
