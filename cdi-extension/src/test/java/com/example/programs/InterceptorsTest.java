@@ -105,6 +105,31 @@ class InterceptorsTest extends Programs {
     }
   }
 
+  public static class Order {
+    long cents = 20;
+    String provider = "usual";
+  }
+
+  @InterceptorBinding
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface Rerouted {}
+
+  /** Its priority lies outside that of the unit, so each of its runs is a unit of its own. */
+  @Rerouted
+  @Interceptor
+  @Priority(Interceptor.Priority.LIBRARY_BEFORE - 1)
+  public static class Rerouting {
+    @AroundInvoke
+    Object around(InvocationContext call) throws Exception {
+      try {
+        return call.proceed();
+      } catch (IOException first) {
+        ((Order) call.getParameters()[2]).provider = "spare";
+        return call.proceed();
+      }
+    }
+  }
+
   private static final Set<String> CALLS = ConcurrentHashMap.newKeySet();
 
   @ApplicationScoped
@@ -133,6 +158,17 @@ class InterceptorsTest extends Programs {
       accounts.get(to).deposit(10);
     }
 
+    @Rerouted
+    @UnitOfWork
+    public void payThroughProvider(String from, String to, Order order) throws IOException {
+      order.cents -= 10;
+      if (order.provider.equals("usual")) {
+        throw new IOException("The provider is unavailable.");
+      }
+      accounts.get(from).withdraw(order.cents);
+      accounts.get(to).deposit(order.cents);
+    }
+
     @TriedTwice
     @UnitOfWork
     public void payAndVerify(String from, String to) throws IOException {
@@ -140,6 +176,22 @@ class InterceptorsTest extends Programs {
       accounts.get(to).deposit(10);
       Outage.once(from);
     }
+  }
+
+  @Test
+  @FailsOn(release = FailsOn.M7, because = "It undoes what the interceptor has changed.")
+  void an_interceptor_changes_an_argument_for_its_next_run(Bank bank) throws Exception {
+    bank.payThroughProvider(payer, payee, new Order());
+    assertMoved(10);
+  }
+
+  @Test
+  @FailsOn(
+      release = {FailsOn.M7, FailsOn.M8},
+      because = "It restores the change of the failed run.")
+  void the_second_run_of_an_interceptor_meets_a_conflict(Bank bank) throws Exception {
+    inConflict(() -> bank.payThroughProvider(payer, payee, new Order()));
+    assertMoved(10);
   }
 
   @Test

@@ -21,7 +21,7 @@ record InterceptorEdits(BeanClass bean, Collection<Interceptor<?>> enabled, Bean
 
   /** The interceptors of libraries often serve both EJBs and other beans, so only a timer makes them a subject. */
   Stream<Edit> edits() {
-    ApplicationClasses application = ApplicationClasses.withRelatedPackages(List.of(bean.type()));
+    ApplicationClasses application = ApplicationClasses.of(List.of(bean.type()));
     Set<Class<?>> ofTimers = bean.methods()
         .filter(BeanClass::isTimer)
         .flatMap(this::interceptorsOf)

@@ -26,16 +26,11 @@ public final class ApplicationClasses {
     this.domains = domains;
   }
 
-  /** The classes in the jar or directory of this one. */
-  public static ApplicationClasses of(Class<?> known) {
-    return new ApplicationClasses(Set.of(ARCHIVES.get(known)), Set.of());
-  }
-
   /**
-   * The classes in the archives of these, and in the packages that begin with the same two names. That is a guess at
-   * the application's other modules, which serves only the search for unsafe code.
+   * The classes in the archives of these, whatever their packages. The packages that begin with the same two names count
+   * too, because they usually are the application's other modules.
    */
-  public static ApplicationClasses withRelatedPackages(Collection<Class<?>> known) {
+  public static ApplicationClasses of(Collection<Class<?>> known) {
     return new ApplicationClasses(
         archivesOf(known),
         known.stream().map(ApplicationClasses::domainOf).collect(Collectors.toSet()));

@@ -56,7 +56,11 @@ public class ApplicationCode implements CodeDecisions {
   private synchronized MethodEffects follow(
       Method method, Set<Sighting> sightings, @Nullable ChildChanges child) {
     return new EffectFinder(
-            files, existing(), ApplicationClasses.of(method.getDeclaringClass()), sightings, child)
+            files,
+            existing(),
+            ApplicationClasses.of(List.of(method.getDeclaringClass())),
+            sightings,
+            child)
         .find(method);
   }
 
@@ -93,8 +97,8 @@ public class ApplicationCode implements CodeDecisions {
   public Optional<String> hazardOfParallelStream(Method unit, int parameter) {
     return streams.computeIfAbsent(List.of(unit, parameter), first -> {
       Set<Class<?>> beans = existing().beans();
-      CallGraph graph = new CallGraph(
-          beans, ApplicationClasses.withRelatedPackages(List.of(unit.getDeclaringClass())));
+      CallGraph graph =
+          new CallGraph(beans, ApplicationClasses.of(List.of(unit.getDeclaringClass())));
       List<Class<?>> entities =
           beans.stream().filter(bean -> EntityType.of(bean).isPresent()).toList();
       return new ThreadStarts(graph, unit, beans, entities)

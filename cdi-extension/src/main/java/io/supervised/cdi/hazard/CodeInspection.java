@@ -78,7 +78,7 @@ public final class CodeInspection {
     Set<Class<?>> roots = new HashSet<>(subjects);
     Stream.concat(subjects.stream(), Stream.of(Supervisor.class))
         .forEach(type -> roots.addAll(usersByType.getOrDefault(type, Set.of())));
-    CallGraph graph = new CallGraph(classes, ApplicationClasses.withRelatedPackages(roots));
+    CallGraph graph = new CallGraph(classes, ApplicationClasses.of(roots));
     List<Site> sites =
         graph.reachableFrom(roots.stream().flatMap(graph::methodsOf).toList());
     ReceiverTracer receivers = new ReceiverTracer(graph, new ValueFlow(graph, sites), supervised);

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArgumentSelection implements ObjectSnapshot.Selection {
 
-  /** The number of exposed fields and containers that one call remembers. */
+  /** The number of exposed objects that one call remembers. */
   static final int MAX_EXPOSED = 20_000;
 
   private final ApplicationClasses application;
   private final boolean withExposed;
   private final Map<Class<?>, Boolean> own = new HashMap<>();
-  private int exposedParts;
+  private int exposedObjects;
 
   /**
    * How the method reaches an object.
@@ -46,7 +46,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
 
   ObjectSnapshot record(MethodEffects effects, @Nullable Object[] arguments) {
     ObjectSnapshot snapshot = new ObjectSnapshot(this);
-    exposedParts = 0;
+    exposedObjects = 0;
     for (int at = 0; at < arguments.length; at++) {
       Route route = effects.parameters().get(at);
       if (route.leadsToEffect()) {
@@ -58,12 +58,12 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
 
   /** Whether the last snapshot has only a fingerprint of some parts. */
   boolean hasOmittedParts() {
-    return exposedParts > MAX_EXPOSED;
+    return exposedObjects > MAX_EXPOSED;
   }
 
   @Override
   public boolean hasRoom(Object source) {
-    return ((Position) source).route() != null || ++exposedParts <= MAX_EXPOSED;
+    return ((Position) source).route() != null || !hasOmittedParts();
   }
 
   /** Whether only code that cannot be followed may change a part. */
@@ -102,6 +102,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
   public boolean enters(Object source, Object object) {
     Position position = (Position) source;
     Class<?> type = object.getClass();
+    exposedObjects += position.route() == null ? 1 : 0;
     if (ObjectKinds.isOpaque(type) && ObjectKinds.fieldsOf(type).isEmpty()) {
       return false;
     } else if (position.route() != null) {

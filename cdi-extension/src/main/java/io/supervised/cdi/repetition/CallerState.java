@@ -10,6 +10,7 @@ import io.supervised.engine.child.commit.Savepoint;
 import jakarta.inject.Inject;
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class CallerState implements ObjectSnapshot.Selection {
 
   CallerState(Object instance, CallTransactions call) {
     this.atomic = call.isAtomic();
-    this.application = ApplicationClasses.of(KeyedUnits.beanClass(instance.getClass()));
+    this.application = ApplicationClasses.of(List.of(KeyedUnits.beanClass(instance.getClass())));
     this.savepoint = call.savepoint(true);
     this.objects = new ObjectSnapshot(this)
         .addFields(

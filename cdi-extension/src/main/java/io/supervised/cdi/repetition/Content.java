@@ -2,10 +2,12 @@ package io.supervised.cdi.repetition;
 
 import io.supervised.cdi.hazard.ObjectKinds;
 import java.io.ByteArrayOutputStream;
+import java.io.CharArrayWriter;
 import java.io.StringWriter;
 import java.lang.ref.Reference;
 import java.lang.reflect.Array;
 import java.nio.Buffer;
+import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -59,6 +61,11 @@ record Content(Object state, @Nullable Runnable reset) {
           before -> System.arraycopy(before, 0, object, 0, Array.getLength(object)));
     } else if (object instanceof Calendar calendar) {
       return with(calendar.getTimeInMillis(), calendar::setTimeInMillis);
+    } else if (object instanceof Timestamp time) {
+      return with(time.toInstant(), before -> {
+        time.setTime(before.toEpochMilli());
+        time.setNanos(before.getNano());
+      });
     } else if (object instanceof Date date) {
       return with(date.getTime(), date::setTime);
     } else if (object instanceof BitSet bits) {
@@ -72,6 +79,11 @@ record Content(Object state, @Nullable Runnable reset) {
       return with(writer.toString(), before -> {
         writer.getBuffer().setLength(0);
         writer.write(before);
+      });
+    } else if (object instanceof CharArrayWriter writer) {
+      return with(writer.toString(), before -> {
+        writer.reset();
+        writer.append(before);
       });
     } else if (object instanceof ByteArrayOutputStream bytes) {
       return with(bytes.toByteArray(), before -> {

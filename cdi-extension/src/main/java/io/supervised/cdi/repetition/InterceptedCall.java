@@ -41,6 +41,7 @@ final class InterceptedCall {
   private final @Nullable CallTransactions atomicCall;
 
   private volatile @Nullable Run last;
+  private volatile @Nullable OriginalArguments ofFailedUnit;
   private @Nullable UnitConflictException hiddenConflict;
 
   /** Null unless a timeout can leave an asynchronous unit running. */
@@ -188,14 +189,34 @@ final class InterceptedCall {
     }
   }
 
-  private @Nullable Object beginUnit(InvocationContext invocation) throws Exception {
-    AsynchronousRuns.Unit unit = mayCommit -> units.begin(invocation, () -> {
-      Object result = proceedInTime(invocation);
-      if (failureOf(result) == null && !mayCommit.getAsBoolean()) {
-        throw RepetitionLog.LOG.timedOut(name());
-      }
-      return result;
+  /**
+   * Runs a unit that lies within an interceptor. If that repeats a failed unit, the next one must remember the original
+   * arguments for its own attempts, and not those that the failed one has left.
+   */
+  @Nullable
+  Object beginWithinInterceptors(InvocationContext invocation) throws Exception {
+    OriginalArguments earlier = ofFailedUnit;
+    ofFailedUnit = null;
+    if (earlier != null && earlier.areThoseOf(invocation)) {
+      earlier.reset();
+    }
+    return units.begin(invocation, invocation::proceed, arguments -> {
+      arguments.limitToChangesSoFar();
+      ofFailedUnit = arguments;
     });
+  }
+
+  private @Nullable Object beginUnit(InvocationContext invocation) throws Exception {
+    AsynchronousRuns.Unit unit = mayCommit -> units.begin(
+        invocation,
+        () -> {
+          Object result = proceedInTime(invocation);
+          if (failureOf(result) == null && !mayCommit.getAsBoolean()) {
+            throw RepetitionLog.LOG.timedOut(name());
+          }
+          return result;
+        },
+        arguments -> {});
     return asynchronous == null ? unit.run(() -> true) : asynchronous.run(unit);
   }
 
@@ -288,7 +309,7 @@ final class InterceptedCall {
     @Nullable
     Object perform(Callable<@Nullable Object> body) throws Exception {
       try {
-        Object result = body.call();
+        Object result = call(body);
         Optional.ofNullable(failureOf(result)).ifPresent(this::failed);
         return result;
       } catch (Exception | Error thrown) {
@@ -304,6 +325,14 @@ final class InterceptedCall {
         hiddenConflict = conflict;
         Class<?> type = method.getReturnType();
         return type == void.class ? null : Array.get(Array.newInstance(type, 1), 0);
+      }
+    }
+
+    private @Nullable Object call(Callable<@Nullable Object> body) throws Exception {
+      try {
+        return body.call();
+      } finally {
+        arguments.limitToChangesSoFar();
       }
     }
 

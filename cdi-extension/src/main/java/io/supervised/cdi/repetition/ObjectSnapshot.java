@@ -31,7 +31,7 @@ public final class ObjectSnapshot {
     /** Whether the fields of a class belong to the application. */
     boolean isOwn(Class<?> type);
 
-    /** Whether to look into an object that is not consumed. */
+    /** Whether to look into an object that is not consumed. Asked once for each object and source. */
     default boolean enters(Object source, Object object) {
       Class<?> type = object.getClass();
       return isOwn(type) || type.isRecord() || type.isArray() || type.getClassLoader() == null;
@@ -74,7 +74,7 @@ public final class ObjectSnapshot {
       return null;
     }
 
-    /** Asked once for each chosen part. Without room, the snapshot adds only a fingerprint of that part. */
+    /** Without room, the snapshot adds only a fingerprint of a chosen part. */
     default boolean hasRoom(Object source) {
       return true;
     }

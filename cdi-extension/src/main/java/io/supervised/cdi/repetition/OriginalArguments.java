@@ -1,6 +1,7 @@
 package io.supervised.cdi.repetition;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 import static java.util.function.Predicate.not;
 
 import io.supervised.NotExecutedException;
@@ -53,6 +54,9 @@ final class OriginalArguments implements AutoCloseable {
   private final @Nullable CallerState caller;
 
   private final Map<PartKey, Use> uses = new HashMap<>();
+
+  /** Null until {@link #limitToChangesSoFar}. */
+  private @Nullable List<Part> changedByMethod;
 
   private record PartKey(Object object, @Nullable Field field) {
 
@@ -131,6 +135,11 @@ final class OriginalArguments implements AutoCloseable {
             part -> IN_USE.computeIfPresent(part, (same, use) -> --use.calls == 0 ? null : use));
   }
 
+  /** Keeps a reset from undoing what an interceptor changes from now on, unless the method has changed the same part. */
+  void limitToChangesSoFar() {
+    changedByMethod = recording == null ? null : recording.snapshot.changedParts();
+  }
+
   /** Whether the method can change an object of its caller. */
   boolean canChange() {
     return caller != null || !uses.isEmpty();
@@ -168,7 +177,7 @@ final class OriginalArguments implements AutoCloseable {
               method, RepetitionLog.LOG.inputExposed(RepetitionLog.nameOf(method), typeOf(input)));
     }
     resetCaller();
-    List<Part> changed = recording.snapshot.changedParts();
+    List<Part> changed = requireNonNullElseGet(changedByMethod, recording.snapshot::changedParts);
     List<Part> followed =
         changed.stream().filter(not(ArgumentSelection::isExposed)).toList();
     boolean anyReset = resetAll(followed);
@@ -265,7 +274,7 @@ final class OriginalArguments implements AutoCloseable {
     private final Set<Class<?>> lambdas = new HashSet<>();
     private final @Nullable CallTransactions call = CallTransactions.current();
     private final ArgumentSelection selection = new ArgumentSelection(
-        ApplicationClasses.of(method.getDeclaringClass()),
+        ApplicationClasses.of(List.of(method.getDeclaringClass())),
         !Hazards.accepts(method, RepetitionLog.INPUT_EXPOSED));
     private final MethodEffects recorded;
 
@@ -287,14 +296,17 @@ final class OriginalArguments implements AutoCloseable {
     /** Refuses the repetition if code that cannot be followed may have made a change which cannot be undone. */
     void checkExposed(List<Part> changed) {
       for (Part part : changed) {
-        if (tooLarge || !canReset(part)) {
+        if (!canReset(part)) {
           throw RepetitionLog.LOG.exposedArgumentChanged(
               RepetitionLog.nameOf(method), "the " + typeOf(part));
         }
       }
-      if (tooLarge && !selection.record(recorded, arguments).omitted.matches(snapshot.omitted)) {
+      if (tooLarge
+          && !(changed.isEmpty()
+              && selection.record(recorded, arguments).omitted.matches(snapshot.omitted))) {
         throw RepetitionLog.LOG.exposedArgumentChanged(
-            RepetitionLog.nameOf(method), "one of the many objects");
+            RepetitionLog.nameOf(method),
+            "one of the more than " + ArgumentSelection.MAX_EXPOSED + " objects");
       }
     }
 

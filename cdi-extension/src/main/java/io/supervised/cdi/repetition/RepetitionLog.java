@@ -89,7 +89,8 @@ interface RepetitionLog extends BasicLogger {
       id = 8620,
       value =
           "%s runs again after it has passed its arguments to code that the node cannot follow, which may have consumed"
-              + " the %s in them. Pass that code only what it needs, or add @AcceptUnsafe if it changes nothing")
+              + " the %s in them. Pass that code only what it needs, or add"
+              + " @AcceptUnsafe(\"SUPV08620\") if it only reads")
   String inputExposed(String method, String type);
 
   @Message(
@@ -111,7 +112,7 @@ interface RepetitionLog extends BasicLogger {
   @Message(
       id = 8623,
       value =
-          "%s passes more than %d fields and collections to code that the node cannot follow. Each call must read them all,"
+          "%s passes more than %d objects to code that the node cannot follow. Each call must read them all,"
               + " and fails after a conflict if one has changed. Pass that code only what it needs, or add"
               + " @AcceptUnsafe(\"SUPV08620\") if it only reads")
   String exposesTooMuch(String method, int limit);

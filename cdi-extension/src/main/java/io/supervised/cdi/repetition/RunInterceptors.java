@@ -21,9 +21,9 @@ public final class RunInterceptors {
 
   private RunInterceptors() {}
 
-  /** Whether {@link AroundRun} will see this invocation, and begin its unit of work if no other interceptor has. */
-  static boolean tracks(InvocationContext invocation) {
-    return invocation.getContextData().containsKey(KEY);
+  /** Null unless {@link AroundRun} will see this invocation, and begin its unit of work if no other interceptor has. */
+  static @Nullable InterceptedCall callOf(InvocationContext invocation) {
+    return (InterceptedCall) invocation.getContextData().get(KEY);
   }
 
   /** Runs just inside the transaction, which it must be able to roll back. */

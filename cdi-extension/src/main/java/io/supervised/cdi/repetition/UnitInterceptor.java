@@ -38,9 +38,13 @@ public class UnitInterceptor implements Serializable {
     } else if (unit != null) {
       return unit.nest(false, method, () -> units.runOnce(invocation, invocation::proceed));
     }
-    return traits.isAsynchronous() && RunInterceptors.tracks(invocation)
+    InterceptedCall tracked = RunInterceptors.callOf(invocation);
+    if (tracked == null) {
+      return units.begin(invocation, invocation::proceed, arguments -> {});
+    }
+    return traits.isAsynchronous()
         ? invocation.proceed()
-        : units.begin(invocation, invocation::proceed);
+        : tracked.beginWithinInterceptors(invocation);
   }
 
   private @Nullable Object runInEntity(

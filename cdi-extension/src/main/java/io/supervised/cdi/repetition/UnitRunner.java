@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +50,17 @@ final class UnitRunner implements Serializable {
     this.container = container;
   }
 
-  /** Runs the body as a new unit, each attempt with the original arguments. */
+  /**
+   * Runs the body as a new unit, each attempt with the original arguments.
+   *
+   * @param onFailure gets those arguments if the unit throws
+   */
   @Nullable
-  Object begin(InvocationContext invocation, Callable<@Nullable Object> body) throws Exception {
+  Object begin(
+      InvocationContext invocation,
+      Callable<@Nullable Object> body,
+      Consumer<OriginalArguments> onFailure)
+      throws Exception {
     Class<?> bean = invocation.getTarget().getClass();
     Method method = invocation.getMethod();
     AtomicBoolean attempted = new AtomicBoolean();
@@ -74,6 +83,7 @@ final class UnitRunner implements Serializable {
       if (!(failed instanceof OutcomeUnknownException)) {
         arguments.rollBackCaller();
       }
+      onFailure.accept(arguments);
       throw failed;
     }
   }

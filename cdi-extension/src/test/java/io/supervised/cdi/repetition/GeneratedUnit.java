@@ -17,8 +17,11 @@ import java.util.stream.Stream;
 record GeneratedUnit(
     int seed, String model, Holder holder, List<String> links, String action, boolean changes) {
 
-  /** The package of the units, and one whose name has nothing in common with it but the first word. */
-  static final List<String> MODELS = List.of("shop.service", "shop.model");
+  /** A package of the application that lies in another archive than its units. */
+  static final String OTHER_MODULE = "shop.service.orders";
+
+  /** The first is the package of the units, and the second has nothing in common with it but the first word. */
+  static final List<String> MODELS = List.of("shop.service", "shop.model", OTHER_MODULE);
 
   /**
    * The type of an argument.
@@ -96,6 +99,7 @@ record GeneratedUnit(
           "Tools.dropFirst(argument);"),
       new Holder(
           "Shelf", "new Shelf($in)", "argument", "argument.removeIf(argument.get(0)::equals);"),
+      new Holder("Draft", "new Draft($in)", "argument.lines()", "argument.skipFirst();"),
       new Holder("Invoice", "new Invoice($in)", "argument.lines()", "argument.lines().remove(0);"),
       new Holder(
           "Box<List<Line>>",
@@ -235,6 +239,13 @@ record GeneratedUnit(
           public Line copy() { return new Line(cents); }
         }
         public record Invoice(List<Line> lines) {}
+        public static class Draft implements AutoCloseable {
+          private List<Line> lines;
+          public Draft(List<Line> lines) { this.lines = lines; }
+          public List<Line> lines() { return lines; }
+          public void skipFirst() { lines = lines.subList(1, lines.size()); }
+          public void close() {}
+        }
         public static class Basket implements Iterable<Line> {
           private final List<Line> lines;
           public Basket(List<Line> lines) { this.lines = lines; }

@@ -85,17 +85,19 @@ public class GeneratedUnitsTest {
 
   @BeforeAll
   static void deploy(@TempDir Path library, @TempDir Path archive) throws IOException {
-    compile(library, library, Map.of("org/tools/Tools", GeneratedUnit.LIBRARY));
+    Map<String, String> others = new HashMap<>(Map.of("org/tools/Tools", GeneratedUnit.LIBRARY));
     Map<String, String> sources = new HashMap<>();
     List<String> beans = new ArrayList<>(List.of(Account.class.getName()));
     for (String model : GeneratedUnit.MODELS) {
-      sources.put(model.replace('.', '/') + "/Lines", GeneratedUnit.modelSource(model));
+      (model.equals(GeneratedUnit.OTHER_MODULE) ? others : sources)
+          .put(model.replace('.', '/') + "/Lines", GeneratedUnit.modelSource(model));
       sources.put(
           "shop/service/" + GeneratedUnit.beanName(model),
           GeneratedUnit.beanSource(model, units().filter(unit -> unit.model().equals(model))));
       beans.add(model + ".Lines$Helper");
       beans.add("shop.service." + GeneratedUnit.beanName(model));
     }
+    compile(library, library, others);
     compile(archive, library, sources);
     classes = new URLClassLoader(
         new URL[] {archive.toUri().toURL(), library.toUri().toURL()},

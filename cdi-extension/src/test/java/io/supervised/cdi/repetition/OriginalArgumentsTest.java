@@ -13,6 +13,7 @@ import jakarta.interceptor.InvocationContext;
 import java.awt.Point;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.CharArrayWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
@@ -20,6 +21,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.Timestamp;
 import java.text.SimpleDateFormat;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -278,6 +280,11 @@ class OriginalArgumentsTest {
       return amounts.getSum() / Math.max(1, amounts.getCount());
     }
 
+    void stamp(Timestamp time, CharArrayWriter text) {
+      time.setNanos(5);
+      text.write('x');
+    }
+
     void move(Point corner) {
       corner.x++;
       corner.translate(0, 1);
@@ -492,6 +499,9 @@ class OriginalArgumentsTest {
 
       assertThat(order.open).isEqualTo(10);
       assertThat(log.with("payAndShow")).singleElement().asString().contains("SUPV08623");
+
+      repeat("show", Stream.generate(Glance::new).limit(30_000).toList());
+      assertThat(log.with(".show()")).singleElement().asString().contains("SUPV08623");
     } finally {
       log.close();
     }
@@ -502,6 +512,11 @@ class OriginalArgumentsTest {
     Point corner = new Point(1, 1);
     LongSummaryStatistics amounts = new LongSummaryStatistics();
 
+    Timestamp time = new Timestamp(0);
+    CharArrayWriter text = new CharArrayWriter();
+
+    repeat("stamp", time, text);
+    assertThat(List.of(time.getNanos(), text.size())).containsOnly(0);
     repeat("move", corner);
     assertThat(corner).isEqualTo(new Point(1, 1));
     assertThatThrownBy(() -> repeat("record", amounts)).hasMessageStartingWith("SUPV08611");
