@@ -86,6 +86,14 @@ interface RepetitionLog extends BasicLogger {
   IllegalStateException interruptCaught(String method);
 
   @Message(
+      id = 8619,
+      value =
+          "%s was rolled back and cannot run again, because its arguments have reached code that the node cannot follow,"
+              + " and it cannot undo a change to %s in them. Pass that code only what it needs, or add"
+              + " @AcceptUnsafe(\"SUPV08620\") if it only reads")
+  NotExecutedException exposedArgumentChanged(String method, String what);
+
+  @Message(
       id = 8620,
       value =
           "%s runs again after it has passed its arguments to code that the node cannot follow, which may have consumed"
@@ -103,14 +111,6 @@ interface RepetitionLog extends BasicLogger {
 
   @Message(
       id = 8622,
-      value =
-          "%s was rolled back and cannot run again, because its arguments have reached code that the node cannot follow,"
-              + " and it cannot undo a change to %s in them. Pass that code only what it needs, or add"
-              + " @AcceptUnsafe(\"SUPV08620\") if it only reads")
-  NotExecutedException exposedArgumentChanged(String method, String what);
-
-  @Message(
-      id = 8623,
       value =
           "%s passes more than %d objects to code that the node cannot follow. Each call must read them all,"
               + " and fails after a conflict if one has changed. Pass that code only what it needs, or add"

@@ -142,7 +142,7 @@ public class GeneratedUnitsTest {
     if (unit.holder().isThreadSafe()) {
       assertThat(catchThrowable(disturbed::call))
           .as("%s", unit)
-          .hasMessageMatching("SUPV086(11|22).*");
+          .hasMessageMatching("SUPV086(11|19).*");
       assertThat(disturbed.balance()).isZero();
     } else {
       assertThat(List.of(disturbed.call(), disturbed.balance(), disturbed.digest()))

@@ -448,9 +448,9 @@ class OriginalArgumentsTest {
 
     assertThatThrownBy(() -> repeat(lenient, () -> {}, "payThroughReflectionUnderLock", order))
         .isInstanceOf(NotExecutedException.class)
-        .hasMessageStartingWith("SUPV08622");
+        .hasMessageStartingWith("SUPV08619");
     assertThatThrownBy(() -> repeat(lenient, counter::incrementAndGet, "show", counter))
-        .hasMessageStartingWith("SUPV08622");
+        .hasMessageStartingWith("SUPV08619");
     assertThat(counter).hasValue(1);
 
     repeat(lenient, () -> {}, "show", counter);
@@ -480,11 +480,11 @@ class OriginalArgumentsTest {
     Order other = orders.get(changed);
 
     assertThatThrownBy(() -> repeat(other::pay, "show", orders))
-        .hasMessageStartingWith("SUPV08622");
+        .hasMessageStartingWith("SUPV08619");
     assertThatThrownBy(() -> repeat(() -> other.notes.add("called"), "show", orders))
-        .hasMessageStartingWith("SUPV08622");
+        .hasMessageStartingWith("SUPV08619");
     assertThatThrownBy(() -> repeat("payLastThroughReflection", orders))
-        .hasMessageStartingWith("SUPV08622");
+        .hasMessageStartingWith("SUPV08619");
 
     assertThat(other.open).isLessThan(10);
     assertThat(other.notes).containsExactly("called");
@@ -498,10 +498,10 @@ class OriginalArgumentsTest {
       repeat("payAndShow", order);
 
       assertThat(order.open).isEqualTo(10);
-      assertThat(log.with("payAndShow")).singleElement().asString().contains("SUPV08623");
+      assertThat(log.with("payAndShow")).singleElement().asString().contains("SUPV08622");
 
       repeat("show", Stream.generate(Glance::new).limit(30_000).toList());
-      assertThat(log.with(".show()")).singleElement().asString().contains("SUPV08623");
+      assertThat(log.with(".show()")).singleElement().asString().contains("SUPV08622");
     } finally {
       log.close();
     }
