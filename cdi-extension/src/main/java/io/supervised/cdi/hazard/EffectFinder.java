@@ -219,7 +219,8 @@ final class EffectFinder {
     for (Wrapper wrapper : existing.wrappersOf(method)) {
       if (!isOwn(wrapper.type())) {
         continue;
-      } else if (wrapper.decorates()) {
+      }
+      if (wrapper.decorates()) {
         runOn(wrapper.type(), wrapper.method(), arguments);
       } else {
         Node context = model.node(Origin.CREATED, method, InvocationContext.class);

@@ -62,9 +62,9 @@ record Content(Object state, @Nullable Runnable reset) {
     } else if (object instanceof Calendar calendar) {
       return with(calendar.getTimeInMillis(), calendar::setTimeInMillis);
     } else if (object instanceof Timestamp time) {
-      return with(time.toInstant(), before -> {
-        time.setTime(before.toEpochMilli());
-        time.setNanos(before.getNano());
+      return with(new long[] {time.getTime(), time.getNanos()}, before -> {
+        time.setTime(before[0]);
+        time.setNanos((int) before[1]);
       });
     } else if (object instanceof Date date) {
       return with(date.getTime(), date::setTime);
