@@ -1,7 +1,9 @@
 package io.supervised.cdi.memory;
 
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.supervised.ActivationFailedException;
 import io.supervised.ChildContext;
@@ -10,6 +12,7 @@ import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.LogBook;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.Launcher;
@@ -25,7 +28,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,9 @@ class HeapPressureTest {
 
   /** Their bytes exceed the heap. */
   private static final int DOCUMENTS = 1_500;
+
+  private static final List<byte[]> OWN_DATA = new ArrayList<>();
+  static volatile Object garbage;
 
   @TempDir
   private Path store;
@@ -87,6 +95,9 @@ class HeapPressureTest {
     "tasks, Serial",
     "garbage, G1",
     "garbage, Serial",
+    "own data, Serial",
+    "own data, Parallel",
+    "own data and caches, Serial",
     "no store, G1",
     "no store, Serial"
   })
@@ -162,6 +173,19 @@ class HeapPressureTest {
           each.write(1);
         });
       }
+      case "own data" -> {
+        addOwnData(documents);
+        forEach(documents, 100, each -> each.fillCache(1));
+        callWithGarbage(documents, calls -> calls > 500);
+        forEach(documents, 100, each -> assertThat(each.size()).as("its cache").isOne());
+      }
+      case "own data and caches" -> {
+        addOwnData(documents);
+        forEach(documents, DOCUMENTS, each -> {
+          garbage = new byte[10 * SIZE];
+          each.fillCache(SIZE);
+        });
+      }
       case "roomy" -> {
         forEach(documents, DOCUMENTS, each -> each.write(SIZE / 2));
         assertThat(node.countPassivatedChildren()).isZero();
@@ -171,6 +195,28 @@ class HeapPressureTest {
       default -> throw new IllegalArgumentException(load);
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  /** Fills the old generation with other objects, and returns once the node has found that. */
+  private static void addOwnData(Entities<Document> documents) {
+    documents.get(-1).write(1);
+    System.gc();
+    try (LogBook log = new LogBook("io.supervised")) {
+      Runtime heap = Runtime.getRuntime();
+      long missing = heap.maxMemory() * 76 / 100 - heap.totalMemory() + heap.freeMemory();
+      LongStream.range(0, missing / 16_400).forEach(any -> OWN_DATA.add(new byte[16_384]));
+      callWithGarbage(
+          documents, calls -> log.lines().stream().anyMatch(line -> line.contains("SUPV03333")));
+    }
+  }
+
+  private static void callWithGarbage(Entities<Document> documents, IntPredicate enough) {
+    AtomicInteger calls = new AtomicInteger();
+    await().atMost(SOON).pollInSameThread().pollInterval(Duration.ofMillis(5)).until(() -> {
+      garbage = new byte[3 * SIZE];
+      documents.get(-1).write(1);
+      return enough.test(calls.incrementAndGet());
+    });
   }
 
   private static void forEach(Entities<Document> documents, int count, Consumer<Document> call) {

@@ -6,7 +6,6 @@ import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.schedule.NodeLifecycle;
 import io.supervised.engine.registry.Archiver;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.SharedSignal;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import io.supervised.engine.segment.memory.MemoryGuard;
@@ -65,13 +64,14 @@ record PassivationWiring(
     segments.setMemoryGuard(memory);
     if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
       lifecycle.onJoin(() -> {
-        SharedSignal signal = registry.signal("memory");
         HeapActivity heap = HeapActivity.ofThisJvm();
-        lifecycle.blocking.every(
-            MemoryGuard.INTERVAL,
-            NodeLifecycle.RESTING_PERIOD,
-            () -> heap.isRecent() || memory.isActing(),
-            () -> memory.check(signal));
+        memory
+            .checks(registry.signal("memory"))
+            .ifPresent(check -> lifecycle.blocking.every(
+                MemoryGuard.INTERVAL,
+                NodeLifecycle.RESTING_PERIOD,
+                () -> heap.isRecent() || memory.isActing(),
+                check));
       });
     }
     return memory;

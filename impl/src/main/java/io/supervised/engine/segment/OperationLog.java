@@ -277,6 +277,22 @@ public interface OperationLog extends BasicLogger {
           "Node '%s' passivates children early, with %d of %d MB of heap in use. Raise -Xmx if their calls become slow")
   void passivatingEarly(String node, long usedMegabytes, long maxMegabytes);
 
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 3333,
+      value =
+          "Node '%s' keeps its children active, because passivating them frees nothing: mostly other objects take %d of"
+              + " %d MB of heap. Raise -Xmx if garbage collections take too much time")
+  void passivationFreesNothing(String node, long usedMegabytes, long maxMegabytes);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 3334,
+      value =
+          "Node '%s' runs without a memory limit, because it cannot read the heap of this JVM: %s. Set maxActive for each"
+              + " entity type, or choose another garbage collector. supervised.memory.limit=off ends this warning")
+  void heapUnreadable(String node, String reason);
+
   @Message(
       id = 2100,
       value =

@@ -27,6 +27,7 @@ final class ActivationBudget {
 
   private final int limitPercent;
   private final ActivationRoom room;
+  private final ForeignData foreign = new ForeignData();
 
   private @Nullable HeapReading previous;
   private long collectedAt;
@@ -61,15 +62,40 @@ final class ActivationBudget {
     }
     collectedAt = now;
     boolean hadRoom = budget > 0;
-    boolean exceeded = before != null && heap.oldUsed() > limit;
-    long others = heap.oldUsed() - peak;
-    long modest = Math.min((long) (MODEST * limit), limit - margin - others);
-    // Below the limit, the children keep a margin, however much other applications take.
-    budget = exceeded ? 0 : Math.max(margin, Math.max(modest, target - others));
-    return exceeded && (full || hadRoom);
+    if (before == null || heap.oldUsed() <= limit) {
+      foreign.clear();
+      long others = heap.oldUsed() - peak;
+      long modest = Math.min(modest(heap), limit - margin - others);
+      // Below the limit, the children keep a margin, however much other applications take.
+      budget = Math.max(margin, Math.max(modest, target - others));
+      return false;
+    }
+    foreign.exceeded(heap, now, room.used(), margin / 2);
+    budget = foreign.isDetected() ? besideForeignData(heap) : 0;
+    return budget == 0 && (full || hadRoom);
   }
 
-  /** The bytes of the room that passivation should release; all of them while a node refuses children. */
+  /** The children keep a margin unless the heap is almost exhausted, and may take half of the room that the whole heap has. */
+  private long besideForeignData(HeapReading heap) {
+    long least = Math.max(1, Math.min(margin, heap.roomBelow(100) / 4));
+    return Math.max(least, Math.min(modest(heap), room.used() + heap.roomBelow(limitPercent) / 2));
+  }
+
+  private long modest(HeapReading heap) {
+    return (long) (MODEST * heap.limit(limitPercent));
+  }
+
+  /** Whether passivation has been found to free nothing. */
+  boolean isBesideForeignData() {
+    return foreign.isDetected();
+  }
+
+  /** Whether other objects have filled only an old generation of fixed size, so that the heap still has room for children. */
+  boolean hasRoomBesideOthers(HeapReading heap) {
+    return heap.roomBelow(limitPercent) > 0 && room.pinned() <= margin;
+  }
+
+  /** The bytes of the room that passivation should release; all of them while a node refuses children, if that frees anything. */
   long surplus(boolean refusing) {
     return room.used() - bytes(refusing);
   }
@@ -81,6 +107,9 @@ final class ActivationBudget {
 
   /** Below the limit, the pinned children leave a margin for the others, which would otherwise wait in vain. */
   private long bytes(boolean refusing) {
+    if (foreign.isDetected()) {
+      return Math.max(budget, room.pinned() + Math.min(budget, margin));
+    }
     return refusing || budget == 0 ? 0 : Math.max(budget, room.pinned() + margin);
   }
 

@@ -19,10 +19,6 @@ final class HeapGauge {
     FULL
   }
 
-  /** Incremental and concurrent collectors need several collections, and time for marking, to reclaim the old generation. */
-  private static final int COLLECTIONS_TO_CONFIRM = 5;
-
-  private static final long NANOS_TO_CONFIRM = TimeUnit.SECONDS.toNanos(2);
   private static final long FIRST_EXPIRY = TimeUnit.MINUTES.toNanos(1);
 
   private final int limitPercent;
@@ -45,33 +41,24 @@ final class HeapGauge {
       return Level.NORMAL;
     }
     if (excess == null) {
-      excess = new Excess(new Mark(before, now), softReferences.get());
+      excess = new Excess(new HeapMark(before, now), softReferences.get());
     }
     return excess.level(before, heap, now);
-  }
-
-  private record Mark(HeapReading heap, long time) {
-
-    boolean isCollectedBy(HeapReading later, long now) {
-      return later.fullCollections() > heap.fullCollections()
-          || (later.collections() - heap.collections() >= COLLECTIONS_TO_CONFIRM
-              && now - time >= NANOS_TO_CONFIRM);
-    }
   }
 
   /** A period in which all readings exceed the limit. */
   private static final class Excess {
 
-    private final Mark start;
+    private final HeapMark start;
 
     /** The JVM clears soft references in the order of their last use, so this one outlasts those that were idle at the start. */
     private final Reference<?> sentinel;
 
-    private @Nullable Mark sentinelCleared;
+    private @Nullable HeapMark sentinelCleared;
     private long collectedAt;
     private long expiry = FIRST_EXPIRY;
 
-    Excess(Mark start, Reference<?> sentinel) {
+    Excess(HeapMark start, Reference<?> sentinel) {
       this.start = start;
       this.sentinel = sentinel;
       this.collectedAt = start.time();
@@ -87,7 +74,7 @@ final class HeapGauge {
         collectedAt = now;
       }
       if (sentinelCleared == null && sentinel.refersTo(null)) {
-        sentinelCleared = new Mark(before, now);
+        sentinelCleared = new HeapMark(before, now);
       }
       if (now - collectedAt > expiry || !start.isCollectedBy(heap, now)) {
         return Level.NORMAL;

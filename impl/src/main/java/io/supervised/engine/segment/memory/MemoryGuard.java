@@ -12,16 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a node within its heap. It has children passivated early, and refuses new ones if the heap stays above its limit. The whole cluster refuses only if growing registry
- * entries fill that heap, because those are replicated from other nodes. One thread calls {@link #check}; the other methods are thread-safe and never
+ * entries fill that heap, because those are replicated from other nodes. One thread runs the {@link #checks}; the other methods are thread-safe and never
  * block.
  */
 public final class MemoryGuard {
 
-  /** How often {@link #check} is to be called. */
+  /** How often the {@link #checks} are to be run. */
   public static final Duration INTERVAL = Duration.ofMillis(100);
 
   /** Entries count as growing once their increase exceeds one part in this many of the free heap. */
@@ -58,6 +59,7 @@ public final class MemoryGuard {
   private final LongSupplier clock;
   private @Nullable Shortage shortage;
   private long nextNotice;
+  private boolean hasNotedForeignData;
   private Scope scope = Scope.NONE;
   private volatile boolean hasSurplus;
   private volatile boolean exhausted;
@@ -90,9 +92,23 @@ public final class MemoryGuard {
     this.nextNotice = clock.getAsLong();
   }
 
-  /** May block. */
-  public void check(SharedSignal cluster) {
-    HeapReading heap = HeapReading.take();
+  /** Returns the task to run at each {@link #INTERVAL}, which may block. Empty, after a warning, if the heap of this JVM cannot be read. */
+  public Optional<Runnable> checks(SharedSignal cluster) {
+    return checks(HeapPools::ofThisJvm, cluster);
+  }
+
+  Optional<Runnable> checks(Supplier<HeapPools> jvm, SharedSignal cluster) {
+    try {
+      HeapPools pools = jvm.get();
+      var unused = pools.read();
+      return Optional.of(() -> check(pools.read(), cluster));
+    } catch (RuntimeException | LinkageError unreadable) {
+      OperationLog.LOG.heapUnreadable(node, String.valueOf(unreadable));
+      return Optional.empty();
+    }
+  }
+
+  private void check(HeapReading heap, SharedSignal cluster) {
     Level level = gauge.measure(heap, clock.getAsLong());
     boolean relieved = relieve(heap);
     try {
@@ -121,10 +137,14 @@ public final class MemoryGuard {
       OperationLog.LOG.passivatingEarly(
           node, (heap.heapMax() - heap.heapFree()) >> 20, heap.heapMax() >> 20);
     }
+    if (budget.isBesideForeignData() && !hasNotedForeignData) {
+      hasNotedForeignData = true;
+      OperationLog.LOG.passivationFreesNothing(node, heap.oldUsed() >> 20, heap.heapMax() >> 20);
+    }
     return passivating && exhausted && evicts.getAsBoolean();
   }
 
-  /** Whether {@link #check} has work even if the heap does not change. */
+  /** Whether a check has work even if the heap does not change. */
   public boolean isActing() {
     return hasSurplus || refusal().isPresent();
   }
@@ -145,7 +165,7 @@ public final class MemoryGuard {
     if (shortage.isCausedByEntries(heap)) {
       return Scope.CLUSTER;
     }
-    return level == Level.FULL ? Scope.NODE : Scope.NONE;
+    return level == Level.FULL && !budget.hasRoomBesideOthers(heap) ? Scope.NODE : Scope.NONE;
   }
 
   /** Follows the entries for as long as collections leave the heap above the limit. */

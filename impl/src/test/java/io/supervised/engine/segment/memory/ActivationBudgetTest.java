@@ -126,4 +126,54 @@ class ActivationBudgetTest {
     budget.limitStarts(false, false);
     assertThat(room.isOverdrawn()).isFalse();
   }
+
+  /** Full collections, one each second. */
+  private boolean collectFully(long... megabytes) {
+    boolean shortage = false;
+    for (long each : megabytes) {
+      now += TimeUnit.SECONDS.toNanos(1);
+      collections++;
+      shortage = budget.measure(fixedOldGeneration(each), now);
+    }
+    return shortage;
+  }
+
+  /** The limit of the old generation is 665 MB, and a margin 41 MB. */
+  private HeapReading fixedOldGeneration(long megabytes) {
+    long max = 1_000L << 20;
+    return new HeapReading(
+        megabytes << 20, 700L << 20, max - (megabytes << 20), max, collections, collections);
+  }
+
+  @Test
+  void passivation_ends_if_it_frees_nothing_and_begins_again_if_the_heap_grows() {
+    activate(10);
+    assertThat(collectFully(720)).isTrue();
+    assertThat(surplus()).isEqualTo(10);
+
+    assertThat(collectFully(720, 720)).isFalse();
+    assertThat(budget.surplus(true)).isNegative();
+    activate(50);
+    assertThat(collectFully(760)).as("growth that the estimate explains").isFalse();
+    assertThat(surplus()).isNegative();
+    assertThat(collectFully(790)).isTrue();
+    assertThat(surplus()).isEqualTo(50);
+  }
+
+  @Test
+  void passivation_continues_while_it_frees_more_than_the_estimate() {
+    activate(10);
+    assertThat(collectFully(900, 870, 840, 810, 780, 750)).isTrue();
+    assertThat(surplus()).isEqualTo(10);
+  }
+
+  @Test
+  void a_full_old_generation_leaves_room_unless_children_pin_it_or_the_whole_heap_is_full() {
+    activate(300);
+    collectFully(720);
+    assertThat(budget.hasRoomBesideOthers(fixedOldGeneration(720))).isTrue();
+    assertThat(budget.hasRoomBesideOthers(fixedOldGeneration(810))).isFalse();
+    room.setPinned(300L << 20);
+    assertThat(budget.hasRoomBesideOthers(fixedOldGeneration(720))).isFalse();
+  }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.child.executor.ActivationRoom;
 import io.supervised.engine.segment.memory.HeapGauge.Level;
 import io.supervised.engine.segment.memory.MemoryGuard.Scope;
+import io.supervised.engine.testing.LogCapture;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MemoryGuardTest {
@@ -39,5 +41,17 @@ class MemoryGuardTest {
   void entries_may_grow_below_the_limit() {
     scope(Level.NORMAL, 300);
     assertThat(scope(Level.NORMAL, 600)).isEqualTo(Scope.NONE);
+  }
+
+  @Test
+  void an_unreadable_heap_switches_the_limit_off_with_a_warning() {
+    LogCapture log = new LogCapture();
+    try {
+      assertThat(guard.checks(() -> new HeapPools(List.of(), List.of()), null)).isEmpty();
+      assertThat(log.with("SUPV03334")).singleElement().asString().startsWith("WARN");
+      assertThat(guard.refusal()).isEmpty();
+    } finally {
+      log.close();
+    }
   }
 }
