@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.patch.PlatformThreads;
 import io.supervised.engine.registry.store.Store;
 import java.util.List;
 import java.util.Properties;
@@ -60,6 +61,7 @@ final class GridConfiguration {
         .withProperties(transportProperties);
     global.transport().distributedSyncTimeout(options.startTimeout().toMillis());
     options.replicas().zone().ifPresent(global.transport()::rackId);
+    PlatformThreads.configure(global);
     global.jmx().disable();
     global.metrics().gauges(false).histograms(false);
     // It warns of garbage as low memory, and sets a threshold for the whole JVM.

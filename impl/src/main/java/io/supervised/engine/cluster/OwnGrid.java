@@ -13,6 +13,7 @@ import io.supervised.engine.cluster.patch.GridMembership;
 import io.supervised.engine.cluster.patch.InitialTransfer;
 import io.supervised.engine.cluster.patch.MergeStrategy;
 import io.supervised.engine.cluster.patch.PendingRequestRetrier;
+import io.supervised.engine.cluster.patch.PlatformThreads;
 import io.supervised.engine.cluster.patch.SegmentChecksums;
 import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
 import io.supervised.engine.cluster.patch.WriteTracking;
@@ -61,6 +62,7 @@ final class OwnGrid implements Grid {
         : new GroupChannel(stack, name, sockets);
     this.manager = new DefaultCacheManager(
         GridConfiguration.globalConfiguration(options, name, channel.raw(), loader), false);
+    PlatformThreads.useForTimers(GlobalComponentRegistry.of(manager));
     this.resolution = MergeStrategy.install(
         GlobalComponentRegistry.of(manager), CHILDREN, () -> verdicts.get().joinEmpty());
     channel.setMergePolicy(

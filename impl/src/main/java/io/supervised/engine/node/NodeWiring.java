@@ -40,6 +40,7 @@ import io.supervised.engine.node.handoff.OpeningSegments;
 import io.supervised.engine.node.health.NodeMonitor;
 import io.supervised.engine.node.health.NodeSurvey;
 import io.supervised.engine.node.health.StrandedMessages;
+import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EpochFormatGate;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.loop.LeaseGate;
@@ -204,6 +205,7 @@ public final class NodeWiring {
         supervision.serverExecutor(),
         plan.loader(),
         timer.executor());
+    EngineLog.LOG.threadsChosen(name, supervision.threads().describe(plan.loader()));
     threads.afterEachCallback(configuration.calls().propagation()::afterCallback);
     lifecycle.onStop(Stage.THREADS, threads::close);
     // Infinispan's blocking pool would otherwise create this server during the first failover.

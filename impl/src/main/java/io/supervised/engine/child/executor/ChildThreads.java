@@ -2,6 +2,7 @@ package io.supervised.engine.child.executor;
 
 import io.supervised.engine.base.thread.ThreadPools;
 import io.supervised.engine.base.thread.Waits;
+import io.supervised.engine.child.executor.ThreadKind.Makers;
 import io.supervised.engine.child.executor.ThreadKind.ThreadMaker;
 import io.supervised.engine.child.log.ChildLog;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public class ChildThreads implements AutoCloseable {
   private static final long IDLE_SECONDS = 10;
 
   private final String prefix;
-  private final ThreadMaker maker;
+  private final Makers makers;
   private final ScheduledExecutorService timer;
   private final ThreadPoolExecutor pool;
   private final ThreadPoolExecutor forCalls;
@@ -64,27 +65,25 @@ public class ChildThreads implements AutoCloseable {
       Optional<ServerExecutor> serverExecutor,
       ClassLoader loader,
       ScheduledExecutorService timer) {
-    this(prefix, kind.maker(loader), kind.ofStarts().maker(loader), serverExecutor, loader, timer);
+    this(prefix, kind.makers(loader), serverExecutor, loader, timer);
   }
 
-  /** {@code starting} makes the threads that start and stop children, and {@code maker} all others. */
   public ChildThreads(
       String prefix,
-      ThreadMaker maker,
-      ThreadMaker starting,
+      Makers makers,
       Optional<ServerExecutor> serverExecutor,
       ClassLoader loader,
       ScheduledExecutorService timer) {
     this.prefix = prefix;
-    this.maker = maker;
+    this.makers = makers;
     this.loader = loader;
     this.timer = timer;
-    this.pool = pool(POOL_SIZE, "worker-", starting);
-    this.forInternalCallbacks = pool(INTERNAL_CALLBACK_THREADS, "ending-", maker);
-    this.forCalls = threadPerTaskPool(MAX_CALLS, "call-");
-    this.forCallbacks = threadPerTaskPool(MAX_CALLS, "callback-");
-    this.senders = threadPerTaskPool(Integer.MAX_VALUE, "sender-");
-    this.submitter = pool(1, "handing-", maker);
+    this.pool = pool(POOL_SIZE, "worker-");
+    this.forInternalCallbacks = pool(INTERNAL_CALLBACK_THREADS, "ending-");
+    this.forCalls = threadPerTaskPool(MAX_CALLS, "call-", makers.calls());
+    this.forCallbacks = threadPerTaskPool(MAX_CALLS, "callback-", makers.others());
+    this.senders = threadPerTaskPool(Integer.MAX_VALUE, "sender-", makers.others());
+    this.submitter = pool(1, "handing-");
     this.managedExecutors = serverExecutor.map(each -> ChildExecutors.of(
         new ServerThreads(each, loader, submitter, timer), loader, pool, forCalls, forCallbacks));
     int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -101,16 +100,23 @@ public class ChildThreads implements AutoCloseable {
         timer);
   }
 
-  private ThreadPoolExecutor threadPerTaskPool(int maxThreads, String name) {
-    return ThreadPools.growing(
-        maxThreads, IDLE_SECONDS * 1_000L, task -> thread(name + numbers.incrementAndGet(), task));
+  private ThreadPoolExecutor threadPerTaskPool(int maxThreads, String name, ThreadMaker maker) {
+    return ThreadPools.growing(maxThreads, IDLE_SECONDS * 1_000L, numbered(name, maker));
+  }
+
+  private ThreadFactory numbered(String name, ThreadMaker maker) {
+    return task -> maker.make(prefix + name + numbers.incrementAndGet(), task);
   }
 
   /** A pool with a queue, in which a task that follows another one at once need not wake a thread. */
-  private ThreadPoolExecutor pool(int size, String name, ThreadMaker threads) {
-    ThreadFactory numbered = task -> threads.make(prefix + name + numbers.incrementAndGet(), task);
+  private ThreadPoolExecutor pool(int size, String name) {
     ThreadPoolExecutor created = new ThreadPoolExecutor(
-        size, size, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), numbered);
+        size,
+        size,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        numbered(name, makers.others()));
     created.allowCoreThreadTimeOut(true);
     return created;
   }
@@ -201,14 +207,9 @@ public class ChildThreads implements AutoCloseable {
 
   /** Runs a work loop on a thread that it keeps until it ends. */
   public void executeLoop(String name, InterruptibleTask loop) {
-    Executor own = task -> thread(name, task).start();
+    Executor own = task -> makers.loops().make(prefix + name, task).start();
     managedExecutors.ifPresentOrElse(
         managed -> managed.threads().runLoop(loop, own), () -> own.execute(loop));
-  }
-
-  /** A thread that is not started yet, with the application's class loader. */
-  private Thread thread(String name, Runnable task) {
-    return maker.make(prefix + name, task);
   }
 
   /** Shuts down the pools and interrupts the running tasks, callbacks only after a grace period to receive the outcome of their calls. */
@@ -237,6 +238,6 @@ public class ChildThreads implements AutoCloseable {
   }
 
   private void runAfterShutdown(Runnable task) {
-    thread("callback-" + numbers.incrementAndGet(), task).start();
+    numbered("callback-", makers.others()).newThread(task).start();
   }
 }

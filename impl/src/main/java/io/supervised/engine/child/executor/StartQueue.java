@@ -160,7 +160,7 @@ public final class StartQueue {
     admit();
   }
 
-  /** A thread that reads a socket is runnable, but in native code. The JVM tells nothing about a virtual thread. */
+  /** A thread that reads a socket is runnable, but in native code. The JVM tells nothing about a virtual thread of a managed executor. */
   private static boolean waits(Thread thread) {
     ThreadInfo info = THREADS.getThreadInfo(thread.getId());
     return info == null

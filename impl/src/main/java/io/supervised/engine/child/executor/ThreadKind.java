@@ -4,16 +4,19 @@ import io.supervised.engine.base.thread.DaemonThreads;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 
-/** The kind of threads on which the code of children runs. */
+/**
+ * The kind of threads on which calls and work loops run. All other work of a node has platform threads: the JVM does not preempt a virtual
+ * thread, so as many computing ones as there are cores would hold up deadlines, starts and replies.
+ */
 public enum ThreadKind {
 
   /**
-   * Virtual threads from Java 24 on, where a monitor does not pin them to their carrier, if the application's class
-   * loader and its parents are parallel capable; otherwise platform threads.
+   * Platform threads. Work loops beyond {@link #PLATFORM_LOOPS} get virtual threads from Java 24 on, where a monitor does not pin them to
+   * their carrier, if the application's class loader and its parents are parallel capable.
    */
   AUTO,
 
@@ -22,47 +25,11 @@ public enum ThreadKind {
   /** From Java 21 on. */
   VIRTUAL;
 
+  /** Nothing else bounds the number of loops, whereas that of calls has a limit. */
+  static final int PLATFORM_LOOPS = 200;
+
   private static final int NO_PINNING = 24;
   private static final int VIRTUAL_SINCE = 21;
-
-  /** Whether this JVM has such threads. */
-  public boolean isAvailable() {
-    return this != VIRTUAL || Runtime.version().feature() >= VIRTUAL_SINCE;
-  }
-
-  private boolean isVirtual(ClassLoader loader) {
-    return this == VIRTUAL
-        || (this == AUTO && Runtime.version().feature() >= NO_PINNING && loadsInParallel(loader));
-  }
-
-  /**
-   * Class loading still pins a virtual thread. The threads that wait for a loader with a single lock can thus take all
-   * carriers, so that the holder of that lock never runs again.
-   */
-  private static boolean loadsInParallel(ClassLoader loader) {
-    return Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent)
-        .allMatch(ClassLoader::isRegisteredAsParallelCapable);
-  }
-
-  /**
-   * The kind of threads that start and stop children. Many children do so at once when a node joins, and virtual threads yield only when
-   * they block, so calls would be delayed.
-   */
-  ThreadKind ofStarts() {
-    return this == AUTO ? PLATFORM : this;
-  }
-
-  /** Returns a factory of unstarted threads with the application's class loader. */
-  ThreadMaker maker(ClassLoader loader) {
-    Optional<ThreadFactory> virtual = isVirtual(loader) ? virtual() : Optional.empty();
-    return (name, task) -> {
-      Thread thread = virtual.orElse(Thread::new).newThread(DaemonThreads.releasing(task));
-      thread.setName(name);
-      thread.setDaemon(true);
-      thread.setContextClassLoader(loader);
-      return thread;
-    };
-  }
 
   /** Creates an unstarted thread. */
   @FunctionalInterface
@@ -71,15 +38,80 @@ public enum ThreadKind {
     Thread make(String name, Runnable task);
   }
 
+  /** The threads for calls, for work loops, and for all other work. */
+  public record Makers(ThreadMaker calls, ThreadMaker loops, ThreadMaker others) {}
+
+  /** Whether this JVM has such threads. */
+  public boolean isAvailable() {
+    return this != VIRTUAL || Runtime.version().feature() >= VIRTUAL_SINCE;
+  }
+
+  /** Returns factories of threads with the application's class loader. */
+  Makers makers(ClassLoader loader) {
+    ThreadMaker platform = maker(Thread::new, loader);
+    if (this == VIRTUAL && isAvailable()) {
+      ThreadMaker virtual = maker(virtual(), loader);
+      return new Makers(virtual, virtual, platform);
+    }
+    return new Makers(
+        platform,
+        hasFurtherVirtualLoops(loader) ? firstOf(platform, maker(virtual(), loader)) : platform,
+        platform);
+  }
+
+  /** The threads of calls and work loops, for the log. */
+  public String describe(ClassLoader loader) {
+    if (hasFurtherVirtualLoops(loader)) {
+      return "platform threads, and those of its loops that exceed " + PLATFORM_LOOPS
+          + " on virtual threads";
+    }
+    return this == VIRTUAL ? "virtual threads" : "platform threads";
+  }
+
+  /**
+   * Class loading still pins a virtual thread. The threads that wait for a loader with a single lock can thus take all
+   * carriers, so that the holder of that lock never runs again.
+   */
+  private boolean hasFurtherVirtualLoops(ClassLoader loader) {
+    return this == AUTO
+        && Runtime.version().feature() >= NO_PINNING
+        && Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent)
+            .allMatch(ClassLoader::isRegisteredAsParallelCapable);
+  }
+
+  private static ThreadMaker firstOf(ThreadMaker first, ThreadMaker further) {
+    Semaphore places = new Semaphore(PLATFORM_LOOPS);
+    return (name, task) -> !places.tryAcquire()
+        ? further.make(name, task)
+        : first.make(name, () -> {
+          try {
+            task.run();
+          } finally {
+            places.release();
+          }
+        });
+  }
+
+  private static ThreadMaker maker(ThreadFactory factory, ClassLoader loader) {
+    return (name, task) -> {
+      Thread thread = factory.newThread(DaemonThreads.releasing(task));
+      thread.setName(name);
+      thread.setDaemon(true);
+      thread.setContextClassLoader(loader);
+      return thread;
+    };
+  }
+
   /** Uses reflection, because the byte code is for Java 17. */
-  private static Optional<ThreadFactory> virtual() {
+  private static ThreadFactory virtual() {
     try {
       Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
       Method factory = Class.forName("java.lang.Thread$Builder").getMethod("factory");
-      return Optional.of((ThreadFactory) factory.invoke(builder));
-    } catch (NoSuchMethodException | ClassNotFoundException none) {
-      return Optional.empty();
-    } catch (IllegalAccessException | InvocationTargetException impossible) {
+      return (ThreadFactory) factory.invoke(builder);
+    } catch (NoSuchMethodException
+        | ClassNotFoundException
+        | IllegalAccessException
+        | InvocationTargetException impossible) {
       throw new IllegalStateException(impossible);
     }
   }

@@ -3,10 +3,12 @@ package io.supervised.engine.cluster.patch;
 import java.lang.reflect.Field;
 import java.net.Socket;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import org.infinispan.conflict.impl.DefaultConflictManager;
 import org.infinispan.container.impl.DefaultSegmentedDataContainer;
+import org.infinispan.executors.LazyInitializingScheduledExecutorService;
 import org.infinispan.partitionhandling.impl.AvailabilityStrategy;
 import org.infinispan.remoting.transport.impl.RequestRepository;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
@@ -23,7 +25,9 @@ enum PrivateField {
   CONFLICT_TIMEOUT(DefaultConflictManager.class, "conflictTimeout", long.class),
   PENDING_REQUESTS(JGroupsTransport.class, "requests", RequestRepository.class),
   SEGMENTS(DefaultSegmentedDataContainer.class, "maps", AtomicReferenceArray.class),
-  SEGMENT_SUPPLIER(DefaultSegmentedDataContainer.class, "mapSupplier", Supplier.class);
+  SEGMENT_SUPPLIER(DefaultSegmentedDataContainer.class, "mapSupplier", Supplier.class),
+  TIMER_THREADS(
+      LazyInitializingScheduledExecutorService.class, "threadFactory", ThreadFactory.class);
 
   private final Class<?> owner;
   private final String name;

@@ -11,6 +11,7 @@
  *   <li>Infinispan's topology changes: {@code StalledTopologyMonitor}, {@code PendingRequestRetrier}, {@code DepartedListeners},
  *       {@code BatchFailures}, {@code RemoteReader} and {@code InitialTransfer}.
  *   <li>Infinispan's data container: {@code EvictingContainer}.
+ *   <li>Infinispan's threads: {@code PlatformThreads}.
  * </ul>
  *
  * <p>All reflection is in {@code PrivateField} and {@code InterceptedMethod}. {@code PatchLinkageTest} resolves those members and every override

@@ -293,6 +293,10 @@ public interface EngineLog extends BasicLogger {
           + " accepts no children until Supervisor.resume is called")
   void drained(String node);
 
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 4830, value = "Node '%s' runs calls and work loops on %s")
+  void threadsChosen(String node, String threads);
+
   @Message(id = 46, value = "Invalid supervision groups: %s")
   StartupException invalidGroups(String violations);
 

@@ -17,6 +17,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.executor.ServerExecutor;
+import io.supervised.engine.child.executor.ThreadKind;
 import io.supervised.engine.child.mailbox.CallChains;
 import io.supervised.engine.child.mailbox.Callee;
 import io.supervised.engine.child.mailbox.Delivery;
@@ -124,8 +125,7 @@ public final class ChildFixture implements PlainListener, PlainWriter, AutoClose
     this.timer = timer;
     threads = new ChildThreads(
         "lab-",
-        this::thread,
-        this::thread,
+        new ThreadKind.Makers(this::thread, this::thread, this::thread),
         serverExecutor,
         ChildFixture.class.getClassLoader(),
         timer);

@@ -9,6 +9,7 @@ import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.KeptSchedule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.executor.ThreadKind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +56,8 @@ class ChildHostInterleavingsTest {
         1,
         new ChildThreads(
             "",
-            Activations::noThread,
-            Activations::noThread,
+            new ThreadKind.Makers(
+                Activations::noThread, Activations::noThread, Activations::noThread),
             Optional.empty(),
             Activations.class.getClassLoader(),
             new ImmediateScheduler()),

@@ -23,7 +23,8 @@ class ThreadKindTest {
   void threads_have_their_name_and_the_loader_of_the_application(ThreadKind kind) {
     CompletableFuture<ClassLoader> seen = new CompletableFuture<>();
     ClassLoader loader = new ClassLoader("application", null) {};
-    Thread thread = kind.maker(loader)
+    Thread thread = kind.makers(loader)
+        .calls()
         .make("worker-1", () -> seen.complete(Thread.currentThread().getContextClassLoader()));
     assertThat(thread.getName()).isEqualTo("worker-1");
     assertThat(thread.isDaemon()).isTrue();
@@ -32,26 +33,34 @@ class ThreadKindTest {
   }
 
   @Test
-  void auto_uses_virtual_threads_if_monitors_do_not_pin_them() throws Exception {
-    assertThat(isVirtual(ThreadKind.AUTO)).isEqualTo(JAVA >= 24);
-    assertThat(isVirtual(ThreadKind.PLATFORM)).isFalse();
-    assertThat(ThreadKind.VIRTUAL.isAvailable()).isEqualTo(JAVA >= 21);
+  void auto_uses_virtual_threads_only_for_further_loops_and_if_nothing_pins_them()
+      throws Exception {
+    ClassLoader parallel = new ParallelLoader(new ParallelLoader(null));
+    assertThat(isVirtual(ThreadKind.AUTO.makers(parallel).calls())).isFalse();
+    assertThat(isVirtual(ThreadKind.AUTO.makers(parallel).loops())).isFalse();
+    assertThat(isVirtual(furtherLoops(ThreadKind.AUTO, parallel))).isEqualTo(JAVA >= 24);
+    assertThat(isVirtual(furtherLoops(ThreadKind.AUTO, new ParallelLoader(new SerialLoader()))))
+        .isFalse();
+    assertThat(isVirtual(furtherLoops(ThreadKind.PLATFORM, parallel))).isFalse();
   }
 
   @Test
-  void auto_uses_virtual_threads_only_if_all_loaders_are_parallel_capable() throws Exception {
-    assertThat(isVirtual(ThreadKind.AUTO, new ParallelLoader(new ParallelLoader(null))))
-        .isEqualTo(JAVA >= 24);
-    assertThat(isVirtual(ThreadKind.AUTO, new ParallelLoader(new SerialLoader())))
-        .isFalse();
-    assertThat(isVirtual(ThreadKind.VIRTUAL, new SerialLoader())).isEqualTo(JAVA >= 21);
+  void a_loop_that_ends_leaves_its_platform_thread_to_the_next() throws Exception {
+    ThreadKind.ThreadMaker loops =
+        ThreadKind.AUTO.makers(new ParallelLoader(null)).loops();
+    for (int loop = 0; loop < ThreadKind.PLATFORM_LOOPS; loop++) {
+      Thread thread = loops.make("short", () -> {});
+      thread.start();
+      thread.join();
+    }
+    assertThat(isVirtual(loops)).isFalse();
   }
 
   /** The JVM pins a virtual thread while it loads a class for it, but not one that calls the loader itself. */
   @Test
   void threads_that_wait_for_a_loader_do_not_keep_its_holder_from_running() {
     SerialLoader loader = new SerialLoader();
-    ThreadKind.ThreadMaker maker = ThreadKind.AUTO.maker(loader);
+    ThreadKind.ThreadMaker maker = furtherLoops(ThreadKind.AUTO, loader);
     List<FutureTask<Class<?>>> loads = new ArrayList<>();
     loads.add(new FutureTask<>(() -> loader.loadClass("java.util.BitSet")));
     maker.make("holder", loads.get(0)).start();
@@ -71,23 +80,26 @@ class ThreadKindTest {
   }
 
   @Test
-  void virtual_threads_are_used_if_requested_and_available() throws Exception {
+  void virtual_threads_are_used_on_request_but_only_for_calls_and_loops() throws Exception {
+    assertThat(ThreadKind.VIRTUAL.isAvailable()).isEqualTo(JAVA >= 21);
     assumeTrue(JAVA >= 21, "this JVM has no virtual threads");
-    assertThat(isVirtual(ThreadKind.VIRTUAL)).isTrue();
+    ThreadKind.Makers makers = ThreadKind.VIRTUAL.makers(new SerialLoader());
+    assertThat(isVirtual(makers.calls())).isTrue();
+    assertThat(isVirtual(makers.loops())).isTrue();
+    assertThat(isVirtual(makers.others())).isFalse();
   }
 
-  @Test
-  void starts_use_platform_threads_unless_virtual_threads_are_requested() {
-    assertThat(ThreadKind.AUTO.ofStarts()).isEqualTo(ThreadKind.PLATFORM);
-    assertThat(ThreadKind.VIRTUAL.ofStarts()).isEqualTo(ThreadKind.VIRTUAL);
+  /** The maker of loops, once those with platform threads exist. */
+  private static ThreadKind.ThreadMaker furtherLoops(ThreadKind kind, ClassLoader loader) {
+    ThreadKind.ThreadMaker loops = kind.makers(loader).loops();
+    for (int loop = 0; loop < ThreadKind.PLATFORM_LOOPS; loop++) {
+      loops.make("first", () -> {});
+    }
+    return loops;
   }
 
-  private static boolean isVirtual(ThreadKind kind) throws Exception {
-    return isVirtual(kind, ThreadKindTest.class.getClassLoader());
-  }
-
-  private static boolean isVirtual(ThreadKind kind, ClassLoader loader) throws Exception {
-    Thread thread = kind.maker(loader).make("any", () -> {});
+  private static boolean isVirtual(ThreadKind.ThreadMaker maker) throws Exception {
+    Thread thread = maker.make("any", () -> {});
     if (JAVA < 21) {
       return false;
     }

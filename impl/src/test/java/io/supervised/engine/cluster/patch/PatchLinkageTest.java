@@ -62,6 +62,7 @@ class PatchLinkageTest {
         "container",
         "commands/functional",
         "commands/write",
+        "factories",
         "interceptors",
         "notifications/cachelistener",
         "partitionhandling",
