@@ -11,15 +11,21 @@ import io.supervised.Receive;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.cdi.Application;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.inject.Inject;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +101,46 @@ class DueBacklogTest {
       }
       await().atMost(SOON).until(() -> SENT.size() >= LETTERS);
       assertThat(SENT).hasSize(LETTERS).doesNotHaveDuplicates();
+    }
+  }
+
+  @SupervisedEntity(maxActive = 10, passivateAfter = "1s")
+  public static class Download {
+    static final CountDownLatch ALL_RUNNING = new CountDownLatch(150);
+
+    @Inject
+    ChildContext self;
+
+    @Keep
+    boolean done;
+
+    public void plan() {
+      self.remind("fetch", Duration.ofHours(1), new Due());
+    }
+
+    @Receive
+    public void fetch(Due due) throws InterruptedException {
+      ALL_RUNNING.countDown();
+      ALL_RUNNING.await();
+      done = true;
+    }
+  }
+
+  @Test
+  void a_burst_of_slow_reminders_that_fits_runs_at_once_beyond_max_active()
+      throws InterruptedException {
+    try (Application app = Application.start(TestPorts.draw(), Map.of(), Download.class)) {
+      ClusterSupervisor node = app.supervisor();
+      LongStream.range(0, Download.ALL_RUNNING.getCount())
+          .forEach(id -> node.entities(Download.class).get(id).plan());
+      await().atMost(SOON).until(() -> node.countChildren() == 0);
+      System.gc(); // the garbage of earlier tests would count as a full heap
+
+      DeliveryControl.probe(node)
+          .orElseThrow()
+          .useClock(Clock.offset(Clock.systemUTC(), Duration.ofHours(1)));
+
+      assertThat(Download.ALL_RUNNING.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
     }
   }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * a slot only while it has fewer than are free, so one slow bean takes half of them, and the next one half of the rest.
  *
  * <p>A lane reaches that share gradually, and only while the node's writes stay fast. More work in flight helps a bean that
- * waits for another service, but on a saturated cluster it only delays the calls. Thread-safe.
+ * waits for another service, but on a saturated cluster it only delays the calls. Work that lasts much longer than a write does wait for something
+ * else, so its lane reaches the share at once. Thread-safe.
  */
 public final class BackgroundSlots {
 
@@ -28,12 +29,15 @@ public final class BackgroundSlots {
   static final int MIN_WINDOW = 32;
 
   /** With this growth in each tick, a lane has its share after five seconds, and overshoots little. */
-  private static final int WINDOW_STEP = 8;
+  private static final int WINDOW_STEP = 2;
 
-  private static final long TICK_MILLIS = 100;
+  private static final long TICK_MILLIS = 25;
 
   /** A write that outlasts this many ticks waits in a queue, so each further one halves the windows. */
-  private static final int SLOW_TICKS = 2;
+  private static final int SLOW_TICKS = 8;
+
+  /** Work that takes this many ticks on average is not waiting for writes, so each tick doubles its window. */
+  private static final int LONG_WORK_TICKS = 2 * SLOW_TICKS;
 
   /** The work of one bean that shares a limit. */
   public record Lane(Class<?> bean, int limit) {}
@@ -42,6 +46,7 @@ public final class BackgroundSlots {
     final Set<Consumer<Slot>> waiting = new LinkedHashSet<>();
     int running;
     int window = MIN_WINDOW;
+    int endedInTick;
   }
 
   private final Executor executor;
@@ -126,7 +131,9 @@ public final class BackgroundSlots {
       if (ticks > SLOW_TICKS) {
         usage.window = Math.max(MIN_WINDOW, usage.window / 2);
       } else if (ticks < SLOW_TICKS && isHeldByWindow(lane, usage)) {
-        usage.window += WINDOW_STEP;
+        boolean lastsLong = ticks <= 1 && usage.endedInTick * LONG_WORK_TICKS < usage.running;
+        usage.window =
+            lastsLong ? Math.max(usage.window, 2 * usage.running) : usage.window + WINDOW_STEP;
       }
     });
   }
@@ -148,6 +155,7 @@ public final class BackgroundSlots {
         } else if (!pacing && !usage.waiting.isEmpty() && usage.running >= MIN_WINDOW) {
           timer.after(TICK_MILLIS, () -> grantAfter(this::adjustWindows));
           pacing = true;
+          lanes.values().forEach(each -> each.endedInTick = 0);
         }
       });
     }
@@ -171,6 +179,7 @@ public final class BackgroundSlots {
         if (!released) {
           released = true;
           usage.running--;
+          usage.endedInTick++;
           free++;
         }
       });

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits, for each bean, the children that were woken for due work and have not done it yet. For the thread of the
- * segments, except for {@link #includes}.
+ * Limits, for each bean, the children that were woken for due work and have not done it yet. The limit rises while their work runs and the heap
+ * has room. For the thread of the segments, except for {@link #includes}.
  */
 final class WakeLimit {
 
@@ -36,9 +36,16 @@ final class WakeLimit {
   /** The woken children whose entries are still being read or written, so that they have no activation yet. */
   private final Set<String> waking = new HashSet<>();
 
+  /** Whether the woken children could double without exhausting the heap, whatever their size. */
+  private boolean halfOfHeapFree;
+
   private static final class Places {
     final int limit;
     int taken;
+
+    /** The woken children whose work is running. */
+    int working;
+
     long lastWake = System.nanoTime();
 
     /** Whether a woken child has yet to start, or waits for a slot. */
@@ -60,13 +67,20 @@ final class WakeLimit {
 
   /** Frees the places of the children that have done their work, or have ended. */
   void update() {
-    byBean.values().forEach(places -> places.hasQueue = false);
+    Runtime heap = Runtime.getRuntime();
+    halfOfHeapFree = heap.totalMemory() - heap.freeMemory() < heap.maxMemory() / 2;
+    for (Places places : byBean.values()) {
+      places.hasQueue = false;
+      places.working = 0;
+    }
     woken.forEach((name, places) -> {
       LiveChild child = host.activationOf(name).orElse(null);
       if (waking.contains(name) || (child != null && !child.isRunning())) {
         places.hasQueue = true;
       } else if (child != null && child.idleness().hasDueDelivery()) {
-        places.hasQueue |= child.idleness().idleOrWaitingSince().isPresent();
+        boolean waits = child.idleness().idleOrWaitingSince().isPresent();
+        places.hasQueue |= waits;
+        places.working += waits ? 0 : 1;
       } else {
         woken.remove(name);
         places.taken--;
@@ -76,7 +90,8 @@ final class WakeLimit {
 
   boolean hasPlace(String bean, boolean lacksMemory) {
     Places places = placesOf(bean);
-    return places.taken < (lacksMemory ? 1 : places.limit)
+    int limit = Math.max(places.limit, halfOfHeapFree ? 2 * places.working : 0);
+    return places.taken < (lacksMemory ? 1 : limit)
         || (!lacksMemory
             && !places.hasQueue
             && System.nanoTime() - places.lastWake > STALLED_NANOS);

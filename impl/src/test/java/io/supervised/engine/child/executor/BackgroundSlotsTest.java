@@ -43,7 +43,7 @@ class BackgroundSlotsTest {
     CompletableFuture<Void> write = new CompletableFuture<>();
     slots.observe(write);
     tick(100);
-    assertThat(granted).hasSizeBetween(BackgroundSlots.MIN_WINDOW, 2 * BackgroundSlots.MIN_WINDOW);
+    assertThat(granted).hasSizeBetween(BackgroundSlots.MIN_WINDOW, 3 * BackgroundSlots.MIN_WINDOW);
 
     write.complete(null);
     tick(100);
@@ -53,6 +53,26 @@ class BackgroundSlotsTest {
     tick(100);
     List.copyOf(granted).forEach(Slot::release);
     assertThat(granted).hasSize(400 + BackgroundSlots.MIN_WINDOW);
+  }
+
+  @Test
+  void long_work_reaches_its_share_within_a_few_ticks() {
+    List<Slot> granted = queue(new Lane(String.class, Integer.MAX_VALUE));
+    tick(4);
+    assertThat(granted).hasSize(400);
+  }
+
+  @Test
+  void work_that_lasts_as_long_as_a_write_gets_its_slots_gradually() {
+    List<Slot> granted = queue(new Lane(String.class, Integer.MAX_VALUE));
+    int ended = 0;
+    for (int round = 0; round < 20; round++) {
+      for (int each = 0; each < 8; each++) {
+        granted.get(ended++).release();
+      }
+      tick(1);
+    }
+    assertThat(granted.size() - ended).isBetween(BackgroundSlots.MIN_WINDOW, 100);
   }
 
   private void tick(int times) {
