@@ -18,6 +18,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Collections;
@@ -100,12 +101,14 @@ class EndAfterFailedStartTest {
 
   @Test
   void a_deletion_waits_while_the_failure_is_transient() {
-    passivateAndFail(
-        "waiting", 4, new IllegalStateException(new SQLTransientConnectionException()));
+    Map.of("waiting", new SQLTransientConnectionException(), "full", new SQLException("", "53300"))
+        .forEach((id, failure) -> {
+          passivateAndFail(id, 4, new IllegalStateException(failure));
 
-    assertThat(orders.delete("waiting")).isTrue();
-    cluster.awaitDeliveries();
-    assertThat(ENDED).contains("waiting");
+          assertThat(orders.delete(id)).isTrue();
+          cluster.awaitDeliveries();
+          assertThat(ENDED).contains(id);
+        });
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.StatusReport.Row;
 import io.supervised.engine.base.failure.MessageParser;
+import io.supervised.engine.base.jdbc.SqlOutages;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Orders problems by severity, and says in one sentence what is wrong. */
@@ -45,6 +47,8 @@ final class ProblemRanking {
           (Row row) -> BY_SEVERITY.indexOf(BY_SEVERITY.contains(row.kind()) ? row.kind() : OTHERS))
       .thenComparing(Row::since);
 
+  private static final Predicate<String> UNREACHABLE = SqlOutages::isUnreachable;
+
   private ProblemRanking() {}
 
   /** An unreachable database causes several kinds of problems, so it takes precedence over the most severe one. Empty without problems. */
@@ -71,7 +75,7 @@ final class ProblemRanking {
     boolean quotesDriver =
         List.of("store-failing", "store-maintenance", "store-internal-error").contains(row.kind());
     return row.kind().equals("discovery-failing")
-        || (quotesDriver && MessageParser.quotesFailedConnection(row.message()));
+        || (quotesDriver && MessageParser.quotesSqlState(row.message(), UNREACHABLE));
   }
 
   /** A message has an id, the fact in its first sentence, possibly an exception in parentheses, and advice. */

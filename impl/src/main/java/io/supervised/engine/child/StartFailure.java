@@ -3,10 +3,8 @@ package io.supervised.engine.child;
 import io.supervised.OutboxFullException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.base.jdbc.SqlOutages;
 import io.supervised.engine.child.ledger.DeliveryRules;
-import java.sql.SQLException;
-import java.sql.SQLRecoverableException;
-import java.sql.SQLTransientException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,19 +51,16 @@ public record StartFailure(boolean onDemand, String attempt, FailureReason reaso
       return FailureReason.OUTAGE;
     }
     return FailureReason.withCauses(thrown).anyMatch(StartFailure::passes)
+            || SqlOutages.hasCaused(thrown)
         ? FailureReason.TRANSIENT
         : FailureReason.NODE;
   }
 
-  /** A full outbox does not pass, because only a started child empties it. The SQLState class 08 is a failed connection. */
+  /** A full outbox does not pass, because only a started child empties it. */
   private static boolean passes(Throwable cause) {
     return (cause instanceof SupervisedException
             && !(cause instanceof OutboxFullException)
             && DeliveryRules.isTransient(cause))
-        || FailureReason.of(cause) == FailureReason.TRANSIENT
-        || cause instanceof SQLTransientException
-        || cause instanceof SQLRecoverableException
-        || (cause instanceof SQLException sql
-            && String.valueOf(sql.getSQLState()).startsWith("08"));
+        || FailureReason.of(cause) == FailureReason.TRANSIENT;
   }
 }

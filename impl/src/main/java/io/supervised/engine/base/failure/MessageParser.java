@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,7 @@ public final class MessageParser {
   public static final List<String> LOST_DATA = List.of("ISPN000312", "ISPN000313");
 
   private static final Pattern ID = Pattern.compile("SUPV\\d{5}");
+  private static final Pattern SQL_STATE = Pattern.compile("\\(SQLState (\\w+)");
   private static final String TLS_ALERT = "Received fatal alert: ";
 
   /** Matches only at the beginning, because the application's own text can follow. */
@@ -84,9 +86,9 @@ public final class MessageParser {
 
   // ---- JDBC drivers and Infinispan
 
-  /** Whether a problem quotes a driver's error of the SQLState class 08, which stands for a failed connection. */
-  public static boolean quotesFailedConnection(String problem) {
-    return problem.contains("(SQLState 08");
+  /** Whether a problem quotes a driver's error with such a SQLState. */
+  public static boolean quotesSqlState(String problem, Predicate<String> wanted) {
+    return SQL_STATE.matcher(problem).results().anyMatch(found -> wanted.test(found.group(1)));
   }
 
   public static boolean warnsOfSplitBrain(String gridEvent) {
