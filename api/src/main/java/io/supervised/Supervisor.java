@@ -429,6 +429,8 @@ public interface Supervisor {
    *   <li>the node has not joined or is leaving.
    * </ul>
    *
+   * <p>If all other members are drained, this method waits for up to a second, because one of them may have just resumed.
+   *
    * @return a stage that completes on a supervisor thread once all movable children have moved; a
    *     repeated drain shares the outcome of the first
    */

@@ -11,6 +11,7 @@ import io.supervised.engine.call.monitor.BlockingGuard;
 import io.supervised.engine.call.monitor.CallTimer;
 import io.supervised.engine.call.monitor.CallerCounts;
 import io.supervised.engine.call.monitor.StartupCode;
+import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.commit.OutsideEffects;
 import io.supervised.engine.child.commit.OutsideEffects.Attempt;
 import io.supervised.engine.child.ledger.Route;
@@ -242,7 +243,7 @@ public record CallRouter(
     try {
       outcome.get();
     } catch (Throwable failed) {
-      CallLog.LOG.castFailed(child, failed);
+      CallLog.LOG.castFailed(child, Thrown.printable(failed));
     }
   }
 

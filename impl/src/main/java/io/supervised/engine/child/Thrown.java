@@ -1,5 +1,7 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.base.failure.ApplicationFrames;
+import io.supervised.engine.child.log.ChildLog;
 import java.io.PrintWriter;
 import java.io.Writer;
 
@@ -41,11 +43,11 @@ public final class Thrown {
     }
   }
 
-  /** Returns the exception, or a substitute for the log if it cannot be printed. */
+  /** Returns the exception as the log shows it, or a substitute if it cannot be printed. Its stack trace stays complete only at the debug level. */
   public static Throwable printable(Throwable thrown) {
     try {
       thrown.printStackTrace(new PrintWriter(Writer.nullWriter()));
-      return thrown;
+      return ChildLog.LOG.isDebugEnabled() ? thrown : ApplicationFrames.first(thrown);
     } catch (RuntimeException | Error broken) {
       return new Unprintable(thrown.getClass().getName(), broken.getStackTrace());
     }

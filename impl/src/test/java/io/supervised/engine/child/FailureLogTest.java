@@ -2,9 +2,12 @@ package io.supervised.engine.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.testing.LogCapture;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +32,24 @@ class FailureLogTest {
     parse("cart", "one");
     parse("order", "two");
     fail("cart", new IllegalStateException("three"));
-    parse("cart", "four");
-    assertThat(logged).containsExactly("cart: one", "order: two", "cart: three", "cart: four");
+    assertThat(logged).containsExactly("cart: one", "order: two", "cart: three");
+  }
+
+  @Test
+  void alternating_kinds_are_throttled_separately_even_behind_one_wrapper() {
+    LogCapture log = new LogCapture();
+    try {
+      for (int second = 0; second <= 60; second++) {
+        for (Exception cause : List.of(new IOException(), new TimeoutException())) {
+          fail("cart", new IllegalStateException("at " + second, cause));
+        }
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+      }
+      assertThat(logged).containsExactly("cart: at 0", "cart: at 0", "cart: at 60", "cart: at 60");
+      assertThat(log.with("SUPV00168")).hasSize(2).allMatch(line -> line.contains("59"));
+    } finally {
+      log.close();
+    }
   }
 
   private void parse(String child, String message) {
@@ -38,6 +57,7 @@ class FailureLogTest {
   }
 
   private void fail(String child, Throwable thrown) {
-    failures.report(child, thrown, printable -> logged.add(child + ": " + printable.getMessage()));
+    failures.report(
+        child, "crash", thrown, printable -> logged.add(child + ": " + printable.getMessage()));
   }
 }

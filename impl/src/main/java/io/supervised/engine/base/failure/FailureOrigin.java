@@ -55,7 +55,7 @@ final class FailureOrigin {
     }
   }
 
-  private static boolean isLibraryClass(String name) {
+  static boolean isLibraryClass(String name) {
     if (!name.startsWith(ROOT)) {
       return false;
     }

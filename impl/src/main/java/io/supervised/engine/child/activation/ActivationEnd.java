@@ -17,7 +17,9 @@ import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.executor.InterruptibleTask;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.Delivery;
+import io.supervised.engine.child.mailbox.RunningCalls;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import java.time.Duration;
@@ -342,7 +344,8 @@ final class ActivationEnd implements CommitContext.Ending {
   private void report(Throwable failure, FailureMessage message) {
     String name = plan().name();
     host.failures()
-        .report(name, failure, cause -> message.log(name, child.node(), child.token(), cause));
+        .report(
+            name, "crash", failure, cause -> message.log(name, child.node(), child.token(), cause));
   }
 
   /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
@@ -535,7 +538,9 @@ final class ActivationEnd implements CommitContext.Ending {
     }
     child.calls().abandonRunning();
     Thread stuck = stuckThread();
-    if (stuck != null) {
+    if (awaitsOnlyStage()) {
+      WorkLog.LOG.stageAbandoned(plan().name(), child.node(), plan().stopTimeout());
+    } else if (stuck != null) {
       ChildLog.LOG.abandoned(
           plan().name(), child.node(), child.token(), plan().stopTimeout(), StackOf.thread(stuck));
     }
@@ -565,6 +570,12 @@ final class ActivationEnd implements CommitContext.Ending {
       reportStopFailure(failed);
     }
     complete();
+  }
+
+  /** No thread runs the child's code then, so a stack trace would show unrelated work. */
+  private boolean awaitsOnlyStage() {
+    RunningCalls calls = child.calls().running();
+    return calls.hasRunning() && !calls.hasThread() && (loop == null || loop.thread() == null);
   }
 
   private @Nullable Thread stuckThread() {

@@ -64,6 +64,7 @@ record ActivationStart(
       host.failures()
           .report(
               child.bean().name(),
+              "start",
               failed,
               printable -> ChildLog.LOG.startFailed(name, child.node(), child.token(), printable));
       prepareDeliveries(); // if it is terminated meanwhile, its outbox is drained

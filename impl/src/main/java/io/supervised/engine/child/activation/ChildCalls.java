@@ -6,6 +6,7 @@ import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.ChildWork;
 import io.supervised.engine.child.StackOf;
 import io.supervised.engine.child.StuckCallException;
+import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
@@ -19,6 +20,7 @@ import io.supervised.engine.child.executor.BackgroundSlots.Lane;
 import io.supervised.engine.child.executor.BackgroundSlots.Slot;
 import io.supervised.engine.child.ledger.UnitId;
 import io.supervised.engine.child.log.ChildLog;
+import io.supervised.engine.child.log.WorkLog;
 import io.supervised.engine.child.mailbox.AsyncResults;
 import io.supervised.engine.child.mailbox.CallCompletion;
 import io.supervised.engine.child.mailbox.Callee;
@@ -436,8 +438,8 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
    */
   boolean checkStuckCalls(StuckCallLimits limits) {
     running.forEach(call -> {
-      if (limits.isStuck(call.nanos()) && call.markReported()) {
-        reportStuck(call);
+      if (limits.isStuck(call.nanos())) {
+        reportLong(call);
       }
       if (limits.shouldAbandon(call.nanos())) {
         abandon(call);
@@ -446,12 +448,36 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
     return running.hasRunning();
   }
 
+  /** Background work may take long by design, so it counts as stuck only if it holds up a call. */
+  private void reportLong(Running call) {
+    if (call.isBackground() && !mailbox.hasWaitingCall()) {
+      if (call.markNoticed()) {
+        host.failures()
+            .notice(
+                bean().name(),
+                "long work",
+                () -> WorkLog.LOG.runsLong(methodOf(call), child.plan().name(), seconds(call)));
+      }
+    } else if (call.markReported()) {
+      reportStuck(call);
+    }
+  }
+
+  private String methodOf(Running call) {
+    return Objects.requireNonNullElseGet(
+        call.awaitedMethod(), () -> StackOf.method(call.thread(), child.bean().type()));
+  }
+
   private void reportStuck(Running call) {
     String name = child.plan().name();
     String method = call.awaitedMethod();
     if (method == null) {
       ChildLog.LOG.stuck(
-          name, child.node(), child.token(), seconds(call), StackOf.thread(call.thread()));
+          name,
+          child.node(),
+          child.token(),
+          seconds(call),
+          Thrown.printable(StackOf.thread(call.thread())));
     } else {
       ChildLog.LOG.stuckStage(method, name, child.node(), seconds(call));
     }
@@ -519,12 +545,8 @@ public final class ChildCalls implements Callee, CommitContext.Turn {
   /** The queued and running calls. */
   ChildWork work() {
     Map<String, Long> methods = new TreeMap<>();
-    running.forEach(call -> methods.merge(
-        Objects.requireNonNullElseGet(
-            call.awaitedMethod(),
-            () -> StackOf.method(call.thread(), child.bean().type())),
-        TimeUnit.NANOSECONDS.toMillis(call.nanos()),
-        Math::max));
+    running.forEach(call ->
+        methods.merge(methodOf(call), TimeUnit.NANOSECONDS.toMillis(call.nanos()), Math::max));
     return new ChildWork(mailbox.waiting(), methods);
   }
 

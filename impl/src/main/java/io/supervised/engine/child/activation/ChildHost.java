@@ -119,8 +119,8 @@ public final class ChildHost {
     this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec, threads, failures);
     this.problems = new ChildProblems(deliveries::problems);
     Function<String, Optional<ChildTimers>> timersOf = name -> find(name).map(LiveChild::timers);
-    this.jobs =
-        new ScheduledJobs(threads, timerClock, chains, problems, this::countsCalls, timersOf);
+    this.jobs = new ScheduledJobs(
+        threads, timerClock, chains, problems, failures, this::countsCalls, timersOf);
     deliveries.onAdvance(() -> all()
         .forEach(
             child -> child.usedLedger().ifPresent(ledger -> ledger.scheduler().clockChanged())));

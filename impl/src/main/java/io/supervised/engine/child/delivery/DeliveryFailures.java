@@ -3,6 +3,7 @@ package io.supervised.engine.child.delivery;
 import io.supervised.NoSuchChildException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
+import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.Thrown;
@@ -18,6 +19,7 @@ import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.log.ChildLog;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Decides and logs whether a failed delivery of one activation is retried, parked or undeliverable. Thread-safe. */
 public final class DeliveryFailures {
@@ -93,24 +95,49 @@ public final class DeliveryFailures {
         : rules().afterFailure(message.attempts(), text(cause), true, now());
     String name = child.plan().name();
     if (next.isParked() && next.status() == Status.NOT_APPLIED && hasHandler(message)) {
-      LedgerLog.LOG.undeliverable(
-          message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
+      report(
+          "undeliverable",
+          cause,
+          printable -> LedgerLog.LOG.undeliverable(
+              message.label(), message.type(), name, next.failures(), printable));
       return undeliverable(message, cause);
     } else if (next.isParked()) {
       if (!message.attempts().isParked()) {
-        LedgerLog.LOG.parked(
-            message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
+        report(
+            "parked",
+            cause,
+            printable -> LedgerLog.LOG.parked(
+                message.label(), message.type(), name, next.failures(), printable));
       }
     } else if (next.failures() + outage >= rules().maxAttempts()) {
       node.delayed.add(name, 1);
-    } else if (next.failures() + outage == 1) {
-      node.failures.report(
-          child.bean().name(),
+    } else if (outage == 1) {
+      noticeOutage(message, Refusals.reasonOf(cause));
+    } else if (outage == 0 && next.failures() == 1) {
+      report(
+          "delivery",
           cause,
           printable ->
               LedgerLog.LOG.deliveryFailed(message.label(), message.type(), name, printable));
     }
     return next;
+  }
+
+  /** By bean, because one cause usually affects all of its children. */
+  private void report(String event, Throwable cause, Consumer<Throwable> log) {
+    node.failures.report(child.bean().name(), event, cause, log);
+  }
+
+  /** Omits the message of the exception, whose advice is for a caller that must repeat the call itself. */
+  private void noticeOutage(PendingMessage message, Throwable cause) {
+    String kind = cause.getClass().getSimpleName()
+        + MessageParser.idOf(cause).map(id -> " " + id).orElse("");
+    node.failures.notice(
+        child.bean().name(),
+        kind,
+        () -> LedgerLog.LOG.deliveryPostponed(
+            message.label(), message.type(), child.plan().name(), kind));
+    LedgerLog.LOG.debugf(cause, "delivery '%s' is postponed", message.label());
   }
 
   /** The innermost cause alone would tell an operator that an attempt did not run, although it ran in part. */

@@ -165,6 +165,14 @@ public interface LedgerLog extends BasicLogger {
   void deliveryFailed(
       @FormatWith(Escapes.Name.class) String id, String type, String child, @Cause Throwable cause);
 
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 3526,
+      value =
+          "Delivery '%s' (%s) of child '%s' is postponed by an outage or overload (%s). The node repeats it without using"
+              + " up an attempt, so no action is needed")
+  void deliveryPostponed(String label, String type, String child, String cause);
+
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 3517,

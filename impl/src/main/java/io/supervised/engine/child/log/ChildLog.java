@@ -110,8 +110,8 @@ public interface ChildLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 156,
-      value = "A call to child '%s' on node '%s' (%s) has been running for %s and may be blocking"
-          + " other calls. Check the stack trace below")
+      value = "A method of child '%s' on node '%s' (%s) has been running for %s and may be blocking"
+          + " calls. Check the stack trace below")
   void stuck(
       String child,
       ClusterNode node,
@@ -176,8 +176,10 @@ public interface ChildLog extends BasicLogger {
   OutcomeUnknownException notReplicated(String child, ClusterNode node, String why);
 
   @LogMessage(level = Logger.Level.WARN)
-  @Message(id = 168, value = "'%s' failed %d more times with the same error (logged once a minute)")
-  void repeated(String child, int times);
+  @Message(
+      id = 168,
+      value = "'%s' failed %d more times with %s. Each kind of failure is logged once a minute")
+  void repeated(String child, int times, String type);
 
   @Message(id = 159, value = "Cannot schedule a task with a delay of %s. The maximum is %s")
   IllegalArgumentException invalidDelay(

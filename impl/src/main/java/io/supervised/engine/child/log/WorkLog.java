@@ -88,4 +88,20 @@ public interface WorkLog {
           "A call, timer or life-cycle callback of child '%s' has invoked checkpoint(), which would wait for it for ever."
               + " Invoke it only in the work loop")
   IllegalStateException checkpointInCall(String child);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 8868,
+      value =
+          "The background work %s() of child '%s' has been running for %s. If that is too long, give it a @TimeLimit")
+  void runsLong(String method, String child, @FormatWith(DurationText.class) Duration time);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 8869,
+      value =
+          "Child '%s' on node '%s' stops with a stage that has not completed within %s, so the code behind that stage may run"
+              + " beside the next instance. Complete it once isActive() is false, or raise the shutdownTimeout")
+  void stageAbandoned(
+      String child, ClusterNode node, @FormatWith(DurationText.class) Duration timeout);
 }

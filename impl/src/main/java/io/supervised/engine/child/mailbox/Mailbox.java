@@ -498,6 +498,11 @@ public final class Mailbox {
     return waiting.size() + deferred.size() + aside.size();
   }
 
+  /** Whether a call is queued, as opposed to background work. */
+  public synchronized boolean hasWaitingCall() {
+    return waiting.stream().anyMatch(each -> each.hasCaller() && each.background() == null);
+  }
+
   /** Waits until nothing runs, after {@link #close}. */
   public synchronized void awaitIdle() throws InterruptedException {
     while (isBusy()) {

@@ -27,12 +27,18 @@ public final class RunningCalls {
     private final @Nullable String awaitedMethod;
     private final boolean concurrent;
     private final boolean nodeThread;
+    private final boolean background;
     private boolean interrupted;
     private boolean finished;
     private boolean reported;
+    private boolean noticed;
 
     private Running(
-        @Nullable Delivery delivery, @Nullable String awaitedMethod, boolean nodeThread) {
+        @Nullable Delivery delivery,
+        @Nullable String awaitedMethod,
+        boolean nodeThread,
+        boolean background) {
+      this.background = background;
       this.delivery = delivery;
       this.awaitedMethod = awaitedMethod;
       this.concurrent = delivery == null || delivery.isConcurrent();
@@ -53,6 +59,11 @@ public final class RunningCalls {
       return delivery == null || !concurrent;
     }
 
+    /** Whether no caller waits for it. */
+    public boolean isBackground() {
+      return background;
+    }
+
     public long nanos() {
       return System.nanoTime() - since;
     }
@@ -61,6 +72,13 @@ public final class RunningCalls {
     public synchronized boolean markReported() {
       boolean first = !reported;
       reported = true;
+      return first;
+    }
+
+    /** The same for the notice that background work takes long. */
+    public synchronized boolean markNoticed() {
+      boolean first = !noticed;
+      noticed = true;
       return first;
     }
 
@@ -84,12 +102,13 @@ public final class RunningCalls {
    * @param nodeThread whether the thread belongs to the node and not to the caller, so that it may be interrupted
    */
   public Running begin(Delivery delivery, boolean nodeThread) {
-    return add(new Running(delivery, null, nodeThread));
+    return add(new Running(delivery, null, nodeThread, delivery.background() != null));
   }
 
   /** Registers a call whose method has returned a stage, and that keeps the turn without a thread. */
   public Running beginWait(String method) {
-    return add(new Running(null, method, false));
+    Running returning = exclusiveCall;
+    return add(new Running(null, method, false, returning != null && returning.background));
   }
 
   /** The delivery that this thread is performing, if any. */
@@ -183,7 +202,7 @@ public final class RunningCalls {
   /** Interrupts the calls for which no caller waits. */
   public void interruptBackground() {
     forEach(call -> {
-      if (call.delivery != null && call.delivery.background() != null) {
+      if (call.delivery != null && call.background) {
         call.interrupt();
       }
     });

@@ -6,6 +6,7 @@ import io.supervised.Cron;
 import io.supervised.engine.base.limit.BoundedMap;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.ChildProblems;
+import io.supervised.engine.child.FailureLog;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
@@ -48,6 +49,7 @@ public final class ScheduledJobs {
   final TimerClock clock;
   final CallChains chains;
   final ChildProblems problems;
+  final FailureLog failures;
   private final BooleanSupplier monitored;
   private final Function<String, Optional<ChildTimers>> timersOf;
   private final Set<Job> running = ConcurrentHashMap.newKeySet();
@@ -66,12 +68,14 @@ public final class ScheduledJobs {
       TimerClock clock,
       CallChains chains,
       ChildProblems problems,
+      FailureLog failures,
       BooleanSupplier monitored,
       Function<String, Optional<ChildTimers>> timersOf) {
     this.threads = threads;
     this.clock = clock;
     this.chains = chains;
     this.problems = problems;
+    this.failures = failures;
     this.monitored = monitored;
     this.timersOf = timersOf;
   }

@@ -1,7 +1,6 @@
 package io.supervised.engine.child.timer;
 
 import io.supervised.engine.child.HostedChild;
-import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.log.ChildLog;
@@ -74,8 +73,12 @@ record ScheduledWorkRunner(HostedChild child, ScheduledJobs jobs) {
   /** Logs a failure unless the child stops: a crash is logged when the activation ends. */
   void logFailure(Throwable thrown) {
     if (!child.isAboutToStop()) {
-      ChildLog.LOG.timerFailed(
-          child.plan().name(), child.node(), child.token(), Thrown.printable(thrown));
+      jobs.failures.report(
+          child.bean().name(),
+          "timer",
+          thrown,
+          printable -> ChildLog.LOG.timerFailed(
+              child.plan().name(), child.node(), child.token(), printable));
     }
   }
 }

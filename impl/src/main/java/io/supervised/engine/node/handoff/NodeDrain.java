@@ -1,12 +1,14 @@
 package io.supervised.engine.node.handoff;
 
 import io.supervised.engine.base.thread.Scheduler;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.activation.ChildHost;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.message.Input.Drain;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.segment.OperationLog;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeDrain {
 
   private static final long POLL_MILLIS = 20;
+  private static final Duration MAX_WAIT_FOR_RESUME = Duration.ofSeconds(1);
 
   private final String node;
   private final EventLoop loop;
@@ -41,6 +44,7 @@ public final class NodeDrain {
   /** As {@link #begin}, but refused while a child has a state that cannot be saved. A shutdown cannot wait for that. */
   public CompletableFuture<Void> request() {
     long resumesBefore = resumes.get();
+    awaitResumedMember();
     CompletableFuture<?>[] checks = children
         .runningStates()
         .map(state -> state.whyUnsaved().thenAccept(reason -> {
@@ -55,6 +59,25 @@ public final class NodeDrain {
             ? checked
             : checked.whenCompleteAsync((none, refusal) -> {}, callbacks))
         .thenCompose(saved -> beginUnlessResumed(resumesBefore));
+  }
+
+  /**
+   * A member's {@code resume} returns before the others know of it, so a refusal must wait for that news. This blocks, because callers rely
+   * on getting a refusal with the returned future.
+   */
+  private void awaitResumedMember() {
+    long end = System.nanoTime() + MAX_WAIT_FOR_RESUME.toNanos();
+    Waits.untilInterrupted(() -> {
+      while (lacksOnlyResume(loop.state()) && end - System.nanoTime() > 0) {
+        Thread.sleep(POLL_MILLIS);
+      }
+    });
+  }
+
+  private static boolean lacksOnlyResume(State state) {
+    return !state.hasDrainDestination()
+        && state.members().stream()
+            .anyMatch(member -> !member.id().equals(state.id()) && state.isDraining(member.id()));
   }
 
   private synchronized CompletableFuture<Void> beginUnlessResumed(long resumesBefore) {
@@ -119,7 +142,9 @@ public final class NodeDrain {
       return;
     }
     if (state.isDrained()) {
-      EngineLog.LOG.drained(node);
+      if (!shuttingDown) {
+        EngineLog.LOG.drained(node);
+      }
       callbacks.execute(() -> drain.complete(null));
     } else if (!state.hasDrainDestination()) {
       drained = null;

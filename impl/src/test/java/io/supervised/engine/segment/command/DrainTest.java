@@ -157,6 +157,19 @@ class DrainTest {
   }
 
   @Test
+  void a_node_can_be_drained_as_soon_as_the_other_has_resumed_but_not_before() {
+    List<ClusterSupervisor> pair = List.of(start("a"), start("b"));
+    await().atMost(SOON).until(() -> pair.get(0).nodes().size() == 2);
+    awaitDrained(pair.get(0).drain());
+    assertThatThrownBy(() -> awaitDrained(pair.get(1).drain())).hasMessageContaining("SUPV00047");
+
+    for (int round = 0; round < 3; round++) {
+      pair.get(round % 2).resume();
+      awaitDrained(pair.get(1 - round % 2).drain());
+    }
+  }
+
+  @Test
   void the_last_node_cannot_be_drained_and_keeps_its_children() {
     ClusterSupervisor a = start("a");
     startDesks(a);
