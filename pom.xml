@@ -43,6 +43,7 @@
     <concurrent-api.version>3.0.3</concurrent-api.version>
     <microprofile-config-api.version>3.1.1</microprofile-config-api.version>
     <microprofile-health-api.version>4.0.1</microprofile-health-api.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
     <!-- those of later releases are not published -->
     <infinispan-annotations.version>16.1.0</infinispan-annotations.version>
@@ -171,6 +172,11 @@
         <groupId>org.eclipse.microprofile.health</groupId>
         <artifactId>microprofile-health-api</artifactId>
         <version>${microprofile-health-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

@@ -22,7 +22,6 @@ import io.supervised.cdi.transaction.PersistenceUnits;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
@@ -207,20 +206,15 @@ public final class SupervisedRuntime {
       List<SupervisedBean> all,
       BeanManager container,
       ClassLoader loader) {
-    try {
-      telemetry = new Telemetry(container);
-    } catch (LinkageError noTelemetry) {
-      ExtensionLog.LOG.trace("OpenTelemetry is not available", noTelemetry);
-    }
+    telemetry = new Telemetry(container);
     node = new ContainerNode(
-        requireNonNull(calls)
-            .addTo(telemetry == null ? configuration : telemetry.traced(configuration)),
-        telemetry == null ? all : telemetry.observed(all),
+        requireNonNull(calls).addTo(telemetry.traced(configuration)),
+        telemetry.observed(all),
         events.subscriptions(container, contexts, durableEvents.observers(container, contexts)),
         container,
         adapter,
         contexts,
-        telemetry == null ? SupervisorListener.NONE : telemetry.listener(),
+        telemetry.listener(),
         loader);
   }
 

@@ -8,6 +8,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.TestPorts;
 import java.lang.annotation.Annotation;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -90,6 +91,8 @@ public class HealthTest {
     HealthCheckResponse answer =
         application.container().select(HealthCheck.class, kind).get().call();
     assertThat(answer.getName()).isEqualTo("supervised");
+    assertThat(answer.getData().orElseThrow())
+        .containsEntry("probe", kind.annotationType().getSimpleName().toLowerCase(Locale.ROOT));
     return answer.getStatus();
   }
 

@@ -177,9 +177,9 @@ public interface ExtensionLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 119,
-      value = "Cannot register OpenTelemetry metrics: %s. Children are not affected. Check that the"
-          + " application and its server use the same version of the OpenTelemetry API")
-  void noMetrics(String reason, @Cause Throwable cause);
+      value = "Cannot register %s metrics: %s. Children are not affected. Check that the"
+          + " application and its server use the same version of that library")
+  void noMetrics(String library, String reason, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 1800, value = "The state of %s may be impossible to save: %s")

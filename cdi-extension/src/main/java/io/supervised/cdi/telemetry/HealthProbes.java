@@ -42,11 +42,11 @@ public final class HealthProbes {
   }
 
   public static HealthCheckResponse startup(ClusterSupervisor node) {
-    return HealthCheckResponse.named(NAME).status(node.health().started()).build();
+    return named("startup").status(node.health().started()).build();
   }
 
   public static HealthCheckResponse liveness(ClusterSupervisor node) {
-    return HealthCheckResponse.named(NAME).status(node.health().live()).build();
+    return named("liveness").status(node.health().live()).build();
   }
 
   /**
@@ -55,12 +55,17 @@ public final class HealthProbes {
    */
   public static HealthCheckResponse readiness(ClusterSupervisor node) {
     ProblemList problems = node.problems();
-    HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME)
+    HealthCheckResponseBuilder response = named("readiness")
         .status(node.health().ready())
         .withData("problems", problems.all().size());
     problems.affectedByKind().forEach((kind, count) -> response.withData(kind, count));
     node.startFailure().ifPresent(cause -> response.withData("start-failure", idOf(cause)));
     return response.build();
+  }
+
+  /** The checks share their name, on which monitors rely, so their data tell them apart. */
+  private static HealthCheckResponseBuilder named(String probe) {
+    return HealthCheckResponse.named(NAME).withData("probe", probe);
   }
 
   private static String idOf(Throwable failure) {

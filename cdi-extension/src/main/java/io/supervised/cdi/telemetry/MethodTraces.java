@@ -45,7 +45,8 @@ final class MethodTraces implements ContextPropagation {
     TracerProvider provider = telemetry.getTracerProvider();
     if (provider != TracerProvider.noop()) {
       tracing = new Tracing(
-          provider.get(Telemetry.SCOPE), telemetry.getPropagators().getTextMapPropagator());
+          provider.get(OpenTelemetryBinding.SCOPE),
+          telemetry.getPropagators().getTextMapPropagator());
     }
   }
 
@@ -95,7 +96,11 @@ final class MethodTraces implements ContextPropagation {
     static Traced of(SupervisedBean bean, Method method) {
       return new Traced(
           bean.name() + "/" + method.getName(),
-          Attributes.of(Telemetry.BEAN, bean.name(), Telemetry.METHOD, method.getName()),
+          Attributes.of(
+              OpenTelemetryBinding.BEAN,
+              bean.name(),
+              OpenTelemetryBinding.METHOD,
+              method.getName()),
           bean.isScheduled(method));
     }
 
@@ -131,7 +136,7 @@ final class MethodTraces implements ContextPropagation {
       if (failure != null) {
         span.recordException(failure);
         span.setStatus(StatusCode.ERROR, Objects.toString(failure.getMessage(), ""));
-        span.setAttribute(Telemetry.ERROR, failure.getClass().getName());
+        span.setAttribute(OpenTelemetryBinding.ERROR, failure.getClass().getName());
       }
       span.end();
     }

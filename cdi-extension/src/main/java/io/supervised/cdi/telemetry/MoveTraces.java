@@ -34,7 +34,7 @@ record MoveTraces(Supplier<@Nullable Tracer> tracer) {
           .spanBuilder("move " + child.bean())
           .setNoParent()
           .setStartTimestamp(moved.startedAt())
-          .setAttribute(Telemetry.BEAN, child.bean())
+          .setAttribute(OpenTelemetryBinding.BEAN, child.bean())
           .setAttribute(FROM, moved.move().from().name())
           .setAttribute(TO, child.node().name())
           .setAttribute(REASON, moved.reason().toString())

@@ -1,4 +1,4 @@
-/** Optional OpenTelemetry and MicroProfile Health integration. */
+/** Optional OpenTelemetry, Micrometer and MicroProfile Health integration. */
 @NullMarked
 package io.supervised.cdi.telemetry;
 

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -39,6 +42,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The alert rules and the dashboard in {@code examples/monitoring}, and the metrics that they use. */
 @Tag("processes")
@@ -98,8 +103,17 @@ class MonitoringExamplesTest {
     }
   }
 
-  @Test
-  void a_node_exports_every_metric_and_label_that_they_name() throws IOException {
+  static class Micrometer {
+    static final PrometheusMeterRegistry REGISTRY =
+        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+    @Produces
+    MeterRegistry registry = REGISTRY;
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Prometheus.class, Micrometer.class})
+  void a_node_exports_every_metric_and_label_that_they_name(Class<?> export) throws IOException {
     metricsPort = TestPorts.draw();
     Set<String> used = matches(NAME, Files.readString(RULES) + Files.readString(DASHBOARD));
     Map<String, String> settings = Map.of(
@@ -107,20 +121,23 @@ class MonitoringExamplesTest {
         "supervised.admin.port", Integer.toString(TestPorts.draw()),
         "supervised.admin.token", BackupCluster.TOKEN);
     try (Application application =
-        Application.start(TestPorts.draw(), settings, Courier.class, Prometheus.class)) {
+        Application.start(TestPorts.draw(), settings, Courier.class, export)) {
       Courier courier = application.supervisor().child(Courier.class, "courier").proxy();
       assertThatThrownBy(courier::stumble).hasStackTraceContaining("on purpose");
-      assertThat(scrape())
-          .doesNotContain("supervised_backup_age")
-          .containsPattern("supervised_delivery_parked.* 0.0");
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(scrape(export))
+              .doesNotContain("supervised_backup_age")
+              .containsPattern("supervised_delivery_parked.* 0.0"));
       courier.deliverAt(Instant.now().minus(Duration.ofMinutes(10)));
       BackupCluster.command(application.supervisor(), 0, "backup", folder.resolve("backup"));
 
       await().atMost(SOON).untilAsserted(() -> {
-        String samples = scrape();
+        String samples = scrape(export);
         assertThat(matches(NAME, samples)).containsAll(used);
         assertThat(samples)
             .containsPattern("supervised_delivery_parked.* 1.0")
+            .containsPattern("supervised_store_write_duration_seconds_bucket.*le=.0.5.}")
             .containsPattern("supervised_registry_fallbacks_total.* [1-9]")
             .containsPattern("supervised_reminder_lateness_seconds_bucket.*courier.*le=.300.0.} 0")
             .containsPattern("supervised_reminder_lateness_seconds_bucket.*courier.*le=.900.0.} 1");
@@ -130,10 +147,15 @@ class MonitoringExamplesTest {
   }
 
   /** The samples, without the comments that describe them. */
-  private static String scrape() throws IOException {
+  private static String scrape(Class<?> export) throws IOException {
+    return (export == Micrometer.class ? Micrometer.REGISTRY.scrape() : scrapeOpenTelemetry())
+        .replaceAll("(?m)^#.*", "");
+  }
+
+  private static String scrapeOpenTelemetry() throws IOException {
     try (InputStream in =
         URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL().openStream()) {
-      return new String(in.readAllBytes(), UTF_8).replaceAll("(?m)^#.*", "");
+      return new String(in.readAllBytes(), UTF_8);
     }
   }
 
