@@ -27,6 +27,7 @@ final class AdminReader {
     String address = keys.text(ADDRESS, "an address of this machine", AdminReader::isAddress)
         .orElse(defaults.address());
     Optional<String> token = keys.text(TOKEN, TOKEN_FORM, text -> text.matches("\\S{16,}"));
+    token.ifPresent(valid -> keys.warningOfQuotes(TOKEN));
     if (port.isPresent() && token.isEmpty() && !isLoopback(address)) {
       keys.problem(
           TOKEN, "", TOKEN_FORM + ", since other machines can reach " + ADDRESS + "=" + address);

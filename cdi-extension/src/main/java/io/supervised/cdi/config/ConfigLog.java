@@ -47,6 +47,13 @@ interface ConfigLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
+      id = 307,
+      value =
+          "The value of '%s' is in quotes, which count as part of it. Remove them, unless they are meant")
+  void quoted(String key);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
       id = 1210,
       value =
           "%1$s = %2$d is obsolete. The node announces level %3$d instead, writes the formats of that level, and does not join"

@@ -32,7 +32,7 @@ public record ContextOptions(
   }
 
   private static List<String> list(Keys keys, String key) {
-    return Stream.of(keys.raw(key).orElse("").split(",", -1))
+    return Stream.of(keys.warningOfQuotes(key).orElse("").split(",", -1))
         .map(String::strip)
         .filter(item -> !item.isEmpty())
         .distinct()

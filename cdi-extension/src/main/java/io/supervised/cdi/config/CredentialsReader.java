@@ -103,7 +103,7 @@ final class CredentialsReader {
   }
 
   private String password(String store) {
-    return keys.raw(store + "-password").orElse("");
+    return keys.warningOfQuotes(store + "-password").orElse("");
   }
 
   /** Reads paths that must be set together; empty if none is set, or one is missing or invalid. */

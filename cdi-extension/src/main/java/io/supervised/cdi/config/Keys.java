@@ -1,6 +1,8 @@
 package io.supervised.cdi.config;
 
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.text.Quotes;
+import io.supervised.engine.base.text.Spelling;
 import io.supervised.engine.node.options.Setting;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -28,6 +30,7 @@ final class Keys {
 
   private final Settings settings;
   private final List<String> problems = new ArrayList<>();
+  private final Set<String> quoted = new TreeSet<>();
   private final Set<String> known = new TreeSet<>();
   private final ProductionDefaults production = new ProductionDefaults(this::configured);
 
@@ -48,9 +51,22 @@ final class Keys {
     return value;
   }
 
-  /** Reads one of a set of words, and returns it in lower case. */
+  /** Reads one of a set of words, and returns it in lower case. An underscore stands for a hyphen, as in the constants of the API. */
   Optional<String> word(String key, String form, Predicate<String> valid) {
-    return text(key, form, given -> valid.test(low(given))).map(Keys::low);
+    return text(key, form, given -> valid.test(keyword(given))).map(Keys::keyword);
+  }
+
+  private static String keyword(String given) {
+    return low(given).replace('_', '-');
+  }
+
+  /** Reads a value that may contain quotes, and warns if they seem to be meant as delimiters. */
+  Optional<String> warningOfQuotes(String key) {
+    Optional<String> value = raw(key);
+    if (value.filter(Quotes::surroundAnItem).isPresent() && quoted.add(key)) {
+      ConfigLog.LOG.quoted(key);
+    }
+    return value;
   }
 
   private static String low(String word) {

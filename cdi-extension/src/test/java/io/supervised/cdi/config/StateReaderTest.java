@@ -30,8 +30,10 @@ class StateReaderTest {
   void a_key_of_the_bean_comes_before_the_annotation_and_that_before_the_default_for_all() {
     values.put("supervised.defaults.durability", "every");
     values.put("supervised.bean.cart.durability", "EACH-CALL");
+    values.put("supervised.bean.order.durability", "EACH_CALL");
     values.put("supervised.bean.cart.save-every", "PT0.5S");
     values.put("supervised.state.max-size", "2048");
+    assertThat(reader.durability("order", Durability.HANDOFF)).isEqualTo(Durability.EACH_CALL);
     assertThat(reader.durability("cart", Durability.HANDOFF)).isEqualTo(Durability.EACH_CALL);
     assertThat(reader.durability("silent", Durability.HANDOFF)).isEqualTo(Durability.EVERY);
     assertThat(reader.durability("said", Durability.EACH_CALL)).isEqualTo(Durability.EACH_CALL);

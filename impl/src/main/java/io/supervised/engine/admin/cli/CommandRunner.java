@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.cli;
 
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.text.Spelling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -9,6 +10,8 @@ import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -73,7 +76,17 @@ public final class CommandRunner {
       String word = unmatched.getUnmatched().get(0).split("=", 2)[0];
       String positional =
           command.getSubcommands().isEmpty() ? "Unexpected argument" : "Unknown command";
-      err.println((word.startsWith("-") ? "Unknown option" : positional) + " '" + word + "'");
+      String unknown = (word.startsWith("-") ? "Unknown option" : positional) + " '" + word + "'";
+      Set<String> known = word.startsWith("-")
+          ? command.getCommandSpec().optionsMap().keySet()
+          : command.getSubcommands().keySet();
+      Optional<String> meant = Spelling.closeTo(word, known);
+      if (meant.isPresent()) {
+        err.println(unknown + "; did you mean '" + meant.get() + "'? See '"
+            + command.getCommandSpec().qualifiedName() + " --help'");
+        return ExitCodes.USAGE;
+      }
+      err.println(unknown);
     } else {
       err.println(withoutValues(invalid));
     }

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
+import io.supervised.engine.base.text.Quotes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -8,6 +9,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
@@ -48,7 +50,15 @@ public final class SharedSecret implements Credentials {
 
   /** The secret in a file, which may change. */
   public static SharedSecret in(Path file, String cluster, Clock clock) {
-    return new SharedSecret(() -> CredentialFiles.readText(file), cluster, clock);
+    AtomicBoolean warned = new AtomicBoolean();
+    SecretSource source = () -> {
+      String text = CredentialFiles.readText(file);
+      if (Quotes.surroundAnItem(text) && !warned.getAndSet(true)) {
+        TlsLog.LOG.quotedSecret(file);
+      }
+      return text;
+    };
+    return new SharedSecret(source, cluster, clock);
   }
 
   /** Whether each secret in a text has the minimum length. */

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster.tls;
 
 import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
+import java.nio.file.Path;
 import java.time.Instant;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
@@ -29,6 +30,14 @@ interface TlsLog extends BasicLogger {
       value = "The new credentials of node '%s' cannot be used, so it keeps the previous ones: %s."
           + " The node checks them again on new connections")
   void notRenewed(String node, String why);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 383,
+      value =
+          "The secret in the file %s is in quotes, which count as part of it. All nodes need the same secret, so remove"
+              + " the quotes only as you would rotate it")
+  void quotedSecret(Path file);
 
   @Message(
       id = 1140,

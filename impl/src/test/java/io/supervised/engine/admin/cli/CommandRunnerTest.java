@@ -118,6 +118,25 @@ class CommandRunnerTest {
     assertThat(received).containsExactly(Map.of("name", name));
   }
 
+  @ParameterizedTest
+  @CsvSource({"stauts, status", "terminat x, terminate", "drain --wiat, --wait"})
+  void a_slip_gets_a_suggestion_instead_of_the_usage(String line, String meant) throws IOException {
+    start(Optional.empty());
+    assertThat(run(line.split(" "))).isEqualTo(ExitCodes.USAGE);
+    assertThat(output.toString(UTF_8).lines())
+        .singleElement()
+        .asString()
+        .contains("'" + meant + "'?");
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void a_word_that_resembles_no_command_gets_the_usage() throws IOException {
+    start(Optional.empty());
+    assertThat(run("xyzzy")).isEqualTo(ExitCodes.USAGE);
+    assertThat(output.toString(UTF_8)).contains("Usage").doesNotContain("did you mean");
+  }
+
   @Test
   void options_may_precede_the_command_and_have_separate_values() throws IOException {
     start(Optional.empty());

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.testing.LogCapture;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,5 +41,23 @@ class SecretFileTest {
     assertThatThrownBy(SharedSecret.in(file, "shop", CLOCK)::read)
         .hasMessageContainingAll(file.toString(), "UTF-8")
         .hasMessageNotContaining(SECRET);
+  }
+
+  @Test
+  void quotes_remain_part_of_the_secret_and_are_reported_once() throws IOException {
+    String quoted = '"' + SECRET + '"';
+    SharedSecret secret =
+        SharedSecret.in(Files.writeString(folder.resolve("secret"), quoted + "\n"), "shop", CLOCK);
+    LogCapture log = new LogCapture();
+    try {
+      secret.read();
+      assertThat(secret.read())
+          .usingRecursiveComparison()
+          .ignoringFields("source")
+          .isEqualTo(SharedSecret.of(quoted, "shop", CLOCK).read());
+      assertThat(log.with("SUPV00383")).singleElement().asString().doesNotContain(SECRET);
+    } finally {
+      log.close();
+    }
   }
 }
