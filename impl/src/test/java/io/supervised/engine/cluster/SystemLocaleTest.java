@@ -78,6 +78,6 @@ class SystemLocaleTest {
     assertThat(printed).as(output).hasSize(2).last().isEqualTo("= a and b");
     assumeFalse(
         printed.get(0).equals("= " + ENGLISH),
-        "this machine has no German messages of its C library (on Debian: package 'locales')");
+        "this machine has no German messages of its C library (on Debian: package 'locales'; on Ubuntu: 'language-pack-de-base')");
   }
 }

@@ -19,6 +19,9 @@ public final class QuarkusProject {
   public static final String VERSION =
       System.getProperty("supervised.tck.quarkus-version", "3.33.2");
 
+  /** The example is also tested on this version, with the BOM of the Quarkus platform. */
+  static final String NEWEST_VERSION = "3.38.2";
+
   private static final Pattern IN_QUARKUS =
       Pattern.compile("(jboss-logging|smallrye-|jakarta\\.|wildfly-common).*");
   private static final Pattern IN_EXTENSIONS_OF_TEMPLATE =
@@ -57,13 +60,17 @@ public final class QuarkusProject {
   }
 
   /** Copies {@code examples/quarkus}, and replaces its dependencies on Supervised with the jars under test. */
-  static QuarkusProject example(Path folder, Path testKit) throws IOException {
+  static QuarkusProject example(Path folder, String version, Path testKit) throws IOException {
     Path example = Path.of("../examples/quarkus");
     Folders.clear(folder);
     ServerFiles.copy(example.resolve("src"), ServerFiles.made(folder).resolve("src"));
     String jars = dependencies(Stream.concat(Archives.libraries().stream(), Stream.of(testKit)));
     String pom = Files.readString(example.resolve("pom.xml"))
         .replaceAll("(?s)<dependency>\\s*<groupId>io\\.supervised<.*?</dependency>", "")
+        .replaceFirst("(?<=<quarkus.version>)[^<]+", version)
+        .replaceFirst(
+            "io\\.quarkus(?=</groupId>\\s*<artifactId>quarkus-bom<)",
+            version.equals(NEWEST_VERSION) ? "io.quarkus.platform" : "io.quarkus")
         .replace("\n  </dependencies>", jars + "</dependencies>");
     return new QuarkusProject(Files.writeString(folder.resolve("pom.xml"), pom));
   }

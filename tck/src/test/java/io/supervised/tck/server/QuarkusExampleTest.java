@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
 /** Builds and tests {@code examples/quarkus}, and watches its page while nodes are killed. Logs and screenshots remain in its folder. */
@@ -32,12 +33,17 @@ class QuarkusExampleTest {
 
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
-  private final Path folder = ServerFiles.work().resolve("quarkus-example");
   private final PortArea ports = PortArea.draw();
   private final int first = ports.servers();
   private final int second = first + 1;
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<LaunchedProcess> started = new ArrayList<>();
+
+  private Path folder;
+
+  static List<String> versions() {
+    return List.of(QuarkusProject.VERSION, QuarkusProject.NEWEST_VERSION);
+  }
 
   @AfterEach
   void stop() {
@@ -45,10 +51,11 @@ class QuarkusExampleTest {
     ports.close();
   }
 
-  @Test
-  void the_page_follows_all_orders_while_either_node_is_killed() throws Exception {
+  @ParameterizedTest
+  @MethodSource("versions")
+  void the_page_follows_all_orders_while_either_node_is_killed(String version) throws Exception {
     assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
-    build();
+    build(version);
     LaunchedProcess serving = start(first);
     LaunchedProcess other = start(second);
     try (Chromium page = new Chromium(folder.resolve("browser"))) {
@@ -94,9 +101,10 @@ class QuarkusExampleTest {
     }
   }
 
-  private void build() throws IOException {
+  private void build(String version) throws IOException {
+    folder = ServerFiles.work().resolve("quarkus-example-" + version);
     try {
-      Path reports = QuarkusProject.example(folder, QuarkusBeansTest.testKit())
+      Path reports = QuarkusProject.example(folder, version, QuarkusBeansTest.testKit())
           .testAndBuild(ports.transport());
       assertThat(reports).isDirectoryContaining("glob:**/TEST-*OrderTest.xml");
     } catch (Server.MissingException reason) {
