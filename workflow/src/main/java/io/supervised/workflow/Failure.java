@@ -2,6 +2,7 @@ package io.supervised.workflow;
 
 import io.supervised.NotExecutedException;
 import io.supervised.engine.base.failure.FailureReason;
+import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,5 +69,10 @@ record Failure(String message, @Nullable String step, List<String> types) {
     return types.isEmpty() || types.get(0).equals(message)
         ? message
         : types.get(0) + ": " + message;
+  }
+
+  /** Shortens the stack trace, so {@link Place} must not examine the exception afterwards. */
+  static Throwable forLog(Throwable thrown) {
+    return Thrown.printable(thrown);
   }
 }

@@ -229,7 +229,9 @@ final class Messages {
 
   static void logStuck(String run, StuckException reason) {
     LOG.log(
-        Level.WARNING, "SUPV08730: The run '" + run + "' is stuck. " + reason.getMessage(), reason);
+        Level.WARNING,
+        "SUPV08730: The run '" + run + "' is stuck. " + reason.getMessage(),
+        Failure.forLog(reason));
   }
 
   static void logLastAttempt(String run, Operation step, Exception failure) {
@@ -237,7 +239,7 @@ final class Messages {
         Level.WARNING,
         "SUPV08731: The " + step + " of the run '" + run + "' has failed in the last of "
             + step.attempts + " attempts, and throws WorkflowFailure",
-        failure);
+        Failure.forLog(failure));
   }
 
   static void logRefused(String run, Operation step, Exception refusal) {
@@ -245,7 +247,7 @@ final class Messages {
         Level.WARNING,
         "SUPV08743: The node has refused the " + step + " of the run '" + run + "' " + step.refusals
             + " times, which uses up no attempt. Remove the cause, or cancel the run",
-        refusal);
+        Failure.forLog(refusal));
   }
 
   static void logUnknownCleanUps(Class<?> type) {

@@ -17,6 +17,7 @@ import io.supervised.engine.base.failure.MessageParser;
 import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.ExceptionHandler;
 import io.supervised.engine.base.stub.LambdaCall;
+import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.codec.reflect.ObjectPath;
 import io.supervised.engine.testing.MessageTextRule;
@@ -47,7 +48,8 @@ class ArchitectureTest {
               LambdaCall.class,
               ObjectKinds.class,
               ObjectPath.class,
-              ObjectSnapshot.class)));
+              ObjectSnapshot.class,
+              Thrown.class)));
 
   @ArchTest
   static final ArchRule one_class_lets_an_inspection_decide = noClasses()

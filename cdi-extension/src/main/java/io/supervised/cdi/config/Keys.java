@@ -56,7 +56,7 @@ final class Keys {
     return text(key, form, given -> valid.test(keyword(given))).map(Keys::keyword);
   }
 
-  private static String keyword(String given) {
+  static String keyword(String given) {
     return low(given).replace('_', '-');
   }
 

@@ -163,10 +163,14 @@ final class SupervisionReader {
   }
 
   private RebalanceRule rebalanceRule(String key, RebalanceRule fallback) {
-    return keys.text(
-            key, RebalanceRule.FORMS, given -> RebalanceRule.parse(given).isPresent())
-        .flatMap(RebalanceRule::parse)
+    return keys.text(key, RebalanceRule.FORMS, given -> parseRebalance(given).isPresent())
+        .flatMap(SupervisionReader::parseRebalance)
         .orElse(fallback);
+  }
+
+  /** The case of a duration matters, unlike that of a keyword. */
+  private static Optional<RebalanceRule> parseRebalance(String given) {
+    return RebalanceRule.parse(given.matches("[A-Za-z_-]+") ? Keys.keyword(given) : given);
   }
 
   private Restart restart(String bean, Restart annotated) {

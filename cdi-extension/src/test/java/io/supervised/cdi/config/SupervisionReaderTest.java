@@ -146,7 +146,7 @@ class SupervisionReaderTest {
     values.put("supervised.defaults.rebalance", usual);
     BeanPolicy policy = Policies.withRebalance(BeanPolicy.DEFAULT, rule(annotated));
     assertThat(reader.policy("cart", policy, false).rebalance()).isEqualTo(rule(result));
-    values.put("supervised.bean.cart.rebalance", "when-idle");
+    values.put("supervised.bean.cart.rebalance", "WHEN_IDLE");
     assertThat(reader.policy("cart", policy, false).rebalance()).isEqualTo(RebalanceRule.WHEN_IDLE);
     assertThat(reader.problems()).isEmpty();
   }

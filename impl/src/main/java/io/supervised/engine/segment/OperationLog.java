@@ -262,7 +262,7 @@ public interface OperationLog extends BasicLogger {
       id = 3330,
       value =
           "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so %s refuses new children. Raise"
-              + " -Xmx or supervised.memory.limit, or terminate children whose states may be deleted. Before a restart, see"
+              + " -Xmx or supervised.memory.limit, set maxActive for beans with large fields that are not kept, or terminate children whose states may be deleted. Before a restart, see"
               + " 'Restart a node safely' in cluster.md. Passivated children leave the heap only with a working store")
   String low(String node, long usedMegabytes, long maxMegabytes, String scope);
 

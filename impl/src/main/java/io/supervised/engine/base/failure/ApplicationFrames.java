@@ -22,6 +22,9 @@ public final class ApplicationFrames {
 
   private static final int SHORTEST_RUN = 4;
 
+  /** An exception keeps the frames from which {@link FailureOrigin} tells who has created it. */
+  private static final int FRAMES_OF_ORIGIN = 2;
+
   private ApplicationFrames() {}
 
   /**
@@ -35,7 +38,9 @@ public final class ApplicationFrames {
     while (outermost + 1 < chain.size() && isOfContainer(chain.get(outermost))) {
       outermost++;
     }
-    chain.forEach(each -> each.setStackTrace(shortened(each.getStackTrace())));
+    if (chain.stream().anyMatch(ApplicationFrames::hasApplicationFrame)) {
+      chain.forEach(each -> each.setStackTrace(shortened(each)));
+    }
     return chain.get(outermost);
   }
 
@@ -45,13 +50,18 @@ public final class ApplicationFrames {
         .anyMatch(ApplicationFrames::isInfrastructure);
   }
 
-  private static StackTraceElement[] shortened(StackTraceElement[] frames) {
+  private static boolean hasApplicationFrame(Throwable thrown) {
+    return Stream.of(thrown.getStackTrace()).anyMatch(ApplicationFrames::isApplication);
+  }
+
+  private static StackTraceElement[] shortened(Throwable thrown) {
+    boolean onlyWraps = !hasApplicationFrame(thrown);
     List<StackTraceElement> kept = new ArrayList<>();
     List<StackTraceElement> run = new ArrayList<>();
     boolean belowApplication = false;
-    for (StackTraceElement frame : frames) {
-      boolean ofApplication = !isInfrastructure(frame) && !isLibrary(frame);
-      if (belowApplication && !ofApplication) {
+    for (StackTraceElement frame : thrown.getStackTrace()) {
+      boolean ofApplication = isApplication(frame);
+      if (!ofApplication && (belowApplication || (onlyWraps && kept.size() >= FRAMES_OF_ORIGIN))) {
         run.add(frame);
       } else {
         moveRun(run, kept);
@@ -71,6 +81,10 @@ public final class ApplicationFrames {
       kept.addAll(run);
     }
     run.clear();
+  }
+
+  private static boolean isApplication(StackTraceElement frame) {
+    return !isInfrastructure(frame) && !isLibrary(frame);
   }
 
   private static boolean isInfrastructure(StackTraceElement frame) {

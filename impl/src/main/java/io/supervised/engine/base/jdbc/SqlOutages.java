@@ -56,16 +56,19 @@ public final class SqlOutages {
           4031)); // an idle session was ended
 
   /**
-   * The classes in which callers wait for a free connection, in the pools that report a timeout without a SQLState. HikariCP and Open Liberty
-   * throw a {@link SQLTransientException}.
+   * The methods in which callers wait for a free connection, by the start of their full names, in the pools that report a timeout without a
+   * SQLState. HikariCP and Open Liberty throw a {@link SQLTransientException}.
    */
   private static final List<String> WAITING_IN_POOL = List.of(
-      "io.agroal.pool.ConnectionPool", // Quarkus
+      "io.agroal.pool.ConnectionPool.waitAvailableHandler", // Quarkus
+      "io.agroal.pool.ConnectionPool.handlerFromSharedCache",
       "org.jboss.jca.core.connectionmanager.pool.", // WildFly
       "com.sun.enterprise.resource.pool.ConnectionPool", // Payara and GlassFish
-      "org.apache.tomcat.jdbc.pool.ConnectionPool", // TomEE
-      "org.apache.tomcat.dbcp.pool2.impl.GenericObjectPool",
+      "org.apache.tomcat.dbcp.pool2.impl.GenericObjectPool", // TomEE
       "org.apache.commons.pool2.impl.GenericObjectPool");
+
+  /** TomEE's other pool has a class for its timeout. */
+  private static final String EXHAUSTED = "org.apache.tomcat.jdbc.pool.PoolExhaustedException";
 
   private static final int MAX_NEXT = 100;
 
@@ -102,9 +105,10 @@ public final class SqlOutages {
   private static boolean isTimeoutOfPool(SQLException failure) {
     Throwable first = FailureReason.withCauses(failure).reduce(failure, (outer, cause) -> cause);
     return first instanceof TimeoutException
+        || first.getClass().getName().equals(EXHAUSTED)
         || Stream.of(first.getStackTrace())
             .limit(1)
-            .anyMatch(
-                creator -> WAITING_IN_POOL.stream().anyMatch(creator.getClassName()::startsWith));
+            .map(creator -> creator.getClassName() + "." + creator.getMethodName())
+            .anyMatch(creator -> WAITING_IN_POOL.stream().anyMatch(creator::startsWith));
   }
 }

@@ -169,8 +169,8 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3526,
       value =
-          "Delivery '%s' (%s) of child '%s' is postponed by an outage or overload (%s). The node repeats it without using"
-              + " up an attempt, so no action is needed")
+          "Delivery '%s' (%s) of child '%s' is not confirmed yet, because its receiver is slow, overloaded or unavailable (%s)."
+              + " The node repeats it without using up an attempt, so no action is needed")
   void deliveryPostponed(String label, String type, String child, String cause);
 
   @LogMessage(level = Logger.Level.ERROR)
@@ -196,8 +196,8 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3519,
       value =
-          "%d reliable messages may not have been delivered, because their sender was terminated, "
-              + "most recently child '%s'. Check the state of the receivers")
+          "%d reliable messages or durable events may not have been delivered, because their sender was terminated, "
+              + "most recently child '%s'. Check the state of their receivers and observers")
   String messagesDropped(long count, String child);
 
   @Message(

@@ -66,8 +66,9 @@ public interface ChildLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 155,
-      value = "Child '%s' on node '%s' (%s) crashed: a called method threw an unchecked exception."
-          + " If the exception is expected, list it in @Supervised(keepOn)")
+      value =
+          "Child '%s' on node '%s' (%s) crashed: one of its methods threw an unchecked exception."
+              + " If the exception is expected, list it in @Supervised(keepOn)")
   void callCrashed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @Message(

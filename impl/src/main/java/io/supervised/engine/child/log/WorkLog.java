@@ -93,7 +93,7 @@ public interface WorkLog {
   @Message(
       id = 8868,
       value =
-          "The background work %s() of child '%s' has been running for %s. If that is too long, give it a @TimeLimit")
+          "Background work of child '%2$s' has been running for %3$s, in %1$s(). No action is needed if it is meant to take that long")
   void runsLong(String method, String child, @FormatWith(DurationText.class) Duration time);
 
   @LogMessage(level = Logger.Level.WARN)

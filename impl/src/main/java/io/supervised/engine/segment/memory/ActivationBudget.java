@@ -44,7 +44,7 @@ final class ActivationBudget {
   }
 
   /** Takes a reading and the monotonic time in nanoseconds. Returns whether the reading reveals a new shortage. */
-  boolean measure(HeapReading heap, long now) {
+  boolean measure(HeapReading heap, long now, boolean refusing) {
     HeapReading before = previous;
     previous = heap;
     long limit = heap.limit(limitPercent);
@@ -69,6 +69,9 @@ final class ActivationBudget {
       // Below the limit, the children keep a margin, however much other applications take.
       budget = Math.max(margin, Math.max(modest, target - others));
       return false;
+    }
+    if (heap.roomBelow(limitPercent) <= 0) {
+      foreign.lacksRoom(refusing, now);
     }
     foreign.exceeded(heap, now, room.used(), margin / 2);
     budget = foreign.isDetected() ? besideForeignData(heap) : 0;

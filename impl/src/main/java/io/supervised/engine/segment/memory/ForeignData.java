@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.memory;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,11 +10,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignData {
 
+  private static final long LIFE_WITHOUT_ROOM = TimeUnit.SECONDS.toNanos(30);
+
   /** The collection since which the heap has been level. */
   private @Nullable HeapMark level;
 
   /** The size of the other objects when they were detected. */
   private @Nullable Long detected;
+
+  private long detectedAt;
 
   boolean isDetected() {
     return detected != null;
@@ -32,6 +37,17 @@ final class ForeignData {
       level = new HeapMark(heap, now);
     } else if (level.isLongCollectedBy(heap, now)) {
       detected = others;
+      detectedAt = now;
+    }
+  }
+
+  /**
+   * Called before {@link #exceeded} while the whole heap is above its limit. Garbage can keep such a heap level too, and children that stay by
+   * mistake would cause refusals. A detection therefore counts only while the node refuses anyway, and is repeated.
+   */
+  void lacksRoom(boolean refusing, long now) {
+    if (!refusing || (isDetected() && now - detectedAt > LIFE_WITHOUT_ROOM)) {
+      clear();
     }
   }
 

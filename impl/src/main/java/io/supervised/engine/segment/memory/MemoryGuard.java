@@ -124,7 +124,7 @@ public final class MemoryGuard {
 
   /** Returns whether many children are about to leave the heap, so that it is too early to refuse any. */
   private boolean relieve(HeapReading heap) {
-    boolean urgent = budget.measure(heap, clock.getAsLong());
+    boolean urgent = budget.measure(heap, clock.getAsLong(), local.isPresent());
     // With a store, a passivation also frees the replicas on a member that is full.
     boolean refusing = local.isPresent() || (announced.isPresent() && evicts.getAsBoolean());
     long surplus = budget.surplus(refusing);

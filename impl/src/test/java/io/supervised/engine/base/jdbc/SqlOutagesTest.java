@@ -41,7 +41,7 @@ class SqlOutagesTest {
   @CsvSource({
     "org.jboss.jca.core.connectionmanager.pool.mcp.SemaphoreConcurrentLinkedDequeManagedConnectionPool",
     "com.sun.enterprise.resource.pool.ConnectionPool",
-    "org.apache.tomcat.jdbc.pool.ConnectionPool"
+    "org.apache.tomcat.dbcp.pool2.impl.GenericObjectPool"
   })
   void a_failure_that_begins_in_the_pool_of_a_server_passes_unlike_one_that_it_passes_on(
       String pool) {
@@ -56,7 +56,7 @@ class SqlOutagesTest {
   }
 
   @Test
-  void an_exhausted_pool_of_quarkus_passes_unlike_its_wrong_url() throws Exception {
+  void an_exhausted_pool_of_quarkus_passes_unlike_a_closed_one_or_a_wrong_url() throws Exception {
     try (AgroalDataSource pool = agroal("jdbc:h2:mem:outages");
         Connection only = pool.getConnection();
         AgroalDataSource wrong = agroal("jdbc:h2:mem:missing;IFEXISTS=TRUE")) {
@@ -64,6 +64,9 @@ class SqlOutagesTest {
       assertLasting(() -> execute(only, "SELECT * FROM missing"));
       assertLasting(wrong::getConnection);
     }
+    AgroalDataSource closed = agroal("jdbc:h2:mem:outages");
+    closed.close();
+    assertLasting(closed::getConnection);
   }
 
   private static AgroalDataSource agroal(String url) throws SQLException {

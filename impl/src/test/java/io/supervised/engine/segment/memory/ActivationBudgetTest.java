@@ -19,6 +19,7 @@ class ActivationBudgetTest {
   private final ActivationBudget budget = new ActivationBudget(80, room);
   private long collections;
   private long now;
+  private boolean refusing;
 
   private void activate(int megabytes) {
     children.resize((megabytes << 20) / ActivationRoom.COPIES_OF_STATE);
@@ -27,7 +28,9 @@ class ActivationBudgetTest {
   private boolean read(long megabytes) {
     long max = 1_000L << 20;
     return budget.measure(
-        new HeapReading(megabytes << 20, max, max - (megabytes << 20), max, collections, 0), now);
+        new HeapReading(megabytes << 20, max, max - (megabytes << 20), max, collections, 0),
+        now,
+        refusing);
   }
 
   private boolean collect(long megabytes) {
@@ -133,7 +136,7 @@ class ActivationBudgetTest {
     for (long each : megabytes) {
       now += TimeUnit.SECONDS.toNanos(1);
       collections++;
-      shortage = budget.measure(fixedOldGeneration(each), now);
+      shortage = budget.measure(fixedOldGeneration(each), now, refusing);
     }
     return shortage;
   }
@@ -158,6 +161,20 @@ class ActivationBudgetTest {
     assertThat(surplus()).isNegative();
     assertThat(collectFully(790)).isTrue();
     assertThat(surplus()).isEqualTo(50);
+  }
+
+  @Test
+  void without_room_passivation_only_pauses_and_only_while_the_node_refuses() {
+    activate(10);
+    collectFully(900, 900, 900, 900);
+    assertThat(surplus()).as("the heap may be level because of garbage").isEqualTo(10);
+
+    refusing = true;
+    collectFully(900, 900, 900);
+    assertThat(budget.surplus(true)).isNegative();
+    now += TimeUnit.MINUTES.toNanos(1);
+    collectFully(900);
+    assertThat(budget.surplus(true)).isPositive();
   }
 
   @Test
