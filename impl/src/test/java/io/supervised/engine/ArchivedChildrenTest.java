@@ -39,6 +39,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
@@ -492,8 +493,9 @@ class ArchivedChildrenTest {
   }
 
   private static ClusterOptions strict(ClusterOptions options, TestDatabase in) {
-    return options.with(Store.in(in::source, options.name(), options.segments(), Clock.systemUTC())
-        .with(new FailurePolicy(true, SOON)));
+    return options.with(
+        DatabaseStore.in(in::source, options.name(), options.segments(), Clock.systemUTC())
+            .with(new FailurePolicy(true, SOON)));
   }
 
   private static void terminateAndPurge(ClusterSupervisor node, List<String> remaining) {
@@ -552,7 +554,7 @@ class ArchivedChildrenTest {
     ClusterOptions options = storeless();
     return start(
         name,
-        options.with(Store.in(() -> source, options.name(), 4, Clock.systemUTC())
+        options.with(DatabaseStore.in(() -> source, options.name(), 4, Clock.systemUTC())
             .with(new FailurePolicy(refuse, SOON, SOON))));
   }
 

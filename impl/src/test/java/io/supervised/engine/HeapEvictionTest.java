@@ -19,6 +19,7 @@ import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Path;
@@ -158,7 +159,7 @@ class HeapEvictionTest {
         });
     options = options.with(
         shared
-            ? Store.in(() -> source, options.name(), options.segments(), Clock.systemUTC())
+            ? DatabaseStore.in(() -> source, options.name(), options.segments(), Clock.systemUTC())
             : Store.in(
                 disks.resolve(name), options.name(), options.segments(), false, Clock.systemUTC()));
     Duration brief = Duration.ofMillis(100);

@@ -18,6 +18,7 @@ import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.segment.directory.BeanChildren;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.StoredCounter;
@@ -155,7 +156,7 @@ class PartitionedStateTest {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     Supplier<Store> rows =
-        () -> Store.in(() -> database, single.name(), single.segments(), Clock.systemUTC());
+        () -> DatabaseStore.in(() -> database, single.name(), single.segments(), Clock.systemUTC());
     ClusterSupervisor a = start("a", single.with(rows.get()));
     ClusterSupervisor b = start("b", single.with(rows.get()));
     fill(List.of(a, b));

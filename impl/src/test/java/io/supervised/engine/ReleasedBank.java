@@ -31,6 +31,7 @@ import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
@@ -326,8 +327,8 @@ final class ReleasedBank implements AutoCloseable {
   }
 
   ClusterSupervisor start(DataSource database, FailurePolicy policy) {
-    return start(options ->
-        options.with(Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
+    return start(options -> options.with(
+        DatabaseStore.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
             .with(policy)));
   }
 

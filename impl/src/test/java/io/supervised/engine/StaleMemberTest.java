@@ -18,7 +18,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.OwnershipOptions;
-import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
@@ -190,7 +190,8 @@ class StaleMemberTest {
         partitioned,
         START);
     if (stored) {
-      options = options.with(Store.in(this::storeSource, options.name(), 64, Clock.systemUTC()));
+      options =
+          options.with(DatabaseStore.in(this::storeSource, options.name(), 64, Clock.systemUTC()));
     }
     JdbcTieBreaker arbiter = new JdbcTieBreaker(() -> source(number), options.name(), SOON);
     return nodes.start(

@@ -17,6 +17,7 @@ import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.TableCopy;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.BackupCluster.Counter;
 import io.supervised.engine.testing.LogCapture;
@@ -179,7 +180,7 @@ class StoreReportsTest {
     return cluster.start(
         "a",
         usual -> new ClusterOptions(usual.name(), usual.discovery(), 4, false, usual.startTimeout())
-            .with(Store.in(() -> source, storedName, 4, Clock.systemUTC())
+            .with(DatabaseStore.in(() -> source, storedName, 4, Clock.systemUTC())
                 .with(new FailurePolicy(true, SOON, SOON))));
   }
 }

@@ -31,6 +31,7 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class TransferBank implements AutoCloseable {
         ClusterOptions plain = usual.cluster();
         ClusterOptions partitioned = plain.partitioned(new ReplicaOptions(2, Optional.empty()));
         Clock clock = Clock.systemUTC();
-        Store table = Store.in(database::source, plain.name(), plain.segments(), clock);
+        Store table = DatabaseStore.in(database::source, plain.name(), plain.segments(), clock);
         return usual.in(
             switch (this) {
               case MEMORY -> plain;

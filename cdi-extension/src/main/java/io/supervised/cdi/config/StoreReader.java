@@ -2,6 +2,7 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,8 +36,8 @@ final class StoreReader {
     FailurePolicy policy = policy();
     Clock clock = Clock.systemUTC();
     return path.map(directory -> Store.in(directory, cluster, segments, force, clock))
-        .or(() ->
-            name.map(source -> Store.in(() -> dataSources.find(source), cluster, segments, clock)))
+        .or(() -> name.map(
+            source -> DatabaseStore.in(() -> dataSources.find(source), cluster, segments, clock)))
         .map(store -> store.with(policy));
   }
 

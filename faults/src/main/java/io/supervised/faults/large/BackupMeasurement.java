@@ -19,8 +19,8 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.faults.CommandLine;
 import io.supervised.faults.ExitCode;
 import io.supervised.faults.Folders;
@@ -238,7 +238,7 @@ public final class BackupMeasurement {
     ClusterOptions cluster = new ClusterOptions(
             CLUSTER, new LocalDiscovery(port, 2), SEGMENTS, false, PATIENCE)
         .partitioned(ReplicaOptions.DEFAULT)
-        .with(Store.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC())
+        .with(DatabaseStore.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC())
             .with(new FailurePolicy(true, FailurePolicy.DEFAULT.timeout())));
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults()

@@ -3,6 +3,7 @@ package io.supervised.faults.large;
 import com.zaxxer.hikari.HikariDataSource;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.faults.CommandLine;
 import io.supervised.faults.ExitCode;
 import io.supervised.faults.Folders;
@@ -192,7 +193,7 @@ public final class LargeStoreRun {
   private static void store(
       Seeder seeder, HikariDataSource pool, int from, int to, IntToLongFunction due) {
     long started = System.nanoTime();
-    Store store = Store.in(() -> pool, CLUSTER, Seeder.SEGMENTS, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> pool, CLUSTER, Seeder.SEGMENTS, Clock.systemUTC())
         .with(new FailurePolicy(true, Duration.ofMinutes(1)));
     seeder.seed(store, "seeder", from, to, due);
     System.out.printf(

@@ -9,7 +9,7 @@ import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.registry.store.table.RowLoss;
+import io.supervised.engine.registry.store.backend.RowLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,6 @@ package io.supervised.engine.node;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
-import io.supervised.engine.cluster.arbiter.JdbcTieBreaker;
 import io.supervised.engine.cluster.arbiter.TieBreaker;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
@@ -128,13 +126,10 @@ final class ProtocolSetup {
   static List<SharedDatabase> databases(Configuration configuration) {
     List<SharedDatabase> databases = new ArrayList<>();
     configuration.cluster().store().flatMap(Store::database).ifPresent(databases::add);
-    if (configuration.cluster().discovery() instanceof DatabaseDiscovery discovery
-        && discovery.table() instanceof JdbcNodeTable table) {
-      databases.add(table.database());
+    if (configuration.cluster().discovery() instanceof DatabaseDiscovery discovery) {
+      discovery.table().database().ifPresent(databases::add);
     }
-    if (configuration.ownership().tieBreaker().orElse(null) instanceof JdbcTieBreaker jdbc) {
-      databases.add(jdbc.database());
-    }
+    configuration.ownership().tieBreaker().flatMap(TieBreaker::database).ifPresent(databases::add);
     return databases;
   }
 

@@ -32,6 +32,7 @@ import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
@@ -187,7 +188,7 @@ final class ShopCluster implements AutoCloseable {
         FreeEndpoints.draw(1).get(0),
         new JdbcNodeTable(() -> database, name),
         lease.multipliedBy(3));
-    Store store = Store.in(() -> database, name, 16, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> database, name, 16, Clock.systemUTC())
         .with(new FailurePolicy(true, SOON, SOON));
     return start(
         node,

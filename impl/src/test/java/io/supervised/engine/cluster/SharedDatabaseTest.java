@@ -18,7 +18,7 @@ import io.supervised.engine.cluster.tls.TestSecrets;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
@@ -143,7 +143,7 @@ class SharedDatabaseTest {
     return nodes
         .configuration()
         .in(options.with(
-            Store.in(database::source, CLUSTER, options.segments(), Clock.systemUTC())));
+            DatabaseStore.in(database::source, CLUSTER, options.segments(), Clock.systemUTC())));
   }
 
   private Configuration registering(NodePorts place, TestDatabase database) {

@@ -10,6 +10,7 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -91,7 +92,8 @@ class WriteThroughStoreTest {
   }
 
   private TestGrid start() throws Exception {
-    Store store = Store.in(database::source, "grid-test", TestGrid.SEGMENTS, Clock.systemUTC());
+    Store store =
+        DatabaseStore.in(database::source, "grid-test", TestGrid.SEGMENTS, Clock.systemUTC());
     stores.add(store);
     var unused = store.open("node-" + grids.size());
     store.start(action -> {}, key -> null);

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.JdbcLog;
 import io.supervised.engine.base.jdbc.ScratchTables;
 import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.base.thread.DaemonThreads;
@@ -76,7 +76,7 @@ final class CheckStoreCommand extends Subcommand {
       // the URL may contain a password
       throw new CommandFailure(
           ExitCodes.UNREACHABLE,
-          DatabaseLog.LOG.notConnected(SqlErrors.describe(failed).replace(url, "JDBC_URL")));
+          JdbcLog.LOG.notConnected(SqlErrors.describe(failed).replace(url, "JDBC_URL")));
     }
   }
 
@@ -93,7 +93,7 @@ final class CheckStoreCommand extends Subcommand {
         return driver;
       }
     }
-    throw new CommandFailure(ExitCodes.USAGE, DatabaseLog.LOG.noDriver());
+    throw new CommandFailure(ExitCodes.USAGE, JdbcLog.LOG.noDriver());
   }
 
   private int check(Connection connection, ScratchTables scratch) throws SQLException {
@@ -106,7 +106,7 @@ final class CheckStoreCommand extends Subcommand {
     List<StoreCheck.Result> results = new StoreCheck(scratch).run();
     boolean dropped = drop(scratch);
     boolean passed = results.stream().allMatch(StoreCheck.Result::hasPassed);
-    String detail = dialect.isTested() ? "" : DatabaseLog.LOG.untestedLacks();
+    String detail = dialect.isTested() ? "" : JdbcLog.LOG.untestedLacks();
     print(new Report(
         product, dialect.toString(), scratch.rename("supervised_*"), detail, passed, results));
     return passed && dropped ? ExitCodes.OK : ExitCodes.FAILED;
@@ -115,7 +115,7 @@ final class CheckStoreCommand extends Subcommand {
   private boolean drop(ScratchTables scratch) {
     List<String> left = scratch.drop();
     if (!left.isEmpty()) {
-      root().err.println(DatabaseLog.LOG.scratchTablesLeft(String.join(", ", left)));
+      root().err.println(JdbcLog.LOG.scratchTablesLeft(String.join(", ", left)));
     }
     return left.isEmpty();
   }

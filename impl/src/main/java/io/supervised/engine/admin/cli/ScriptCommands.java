@@ -3,6 +3,7 @@ package io.supervised.engine.admin.cli;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.Dialect;
 import io.supervised.engine.base.jdbc.EntryIndexes;
+import io.supervised.engine.base.jdbc.RoleTables;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +49,7 @@ final class ScriptCommands {
         """);
       for (DatabaseRole role : DatabaseRole.values()) {
         script.append("\n-- For ").append(role.key()).append('\n');
-        role.tables().forEach(table -> script.append(table.script(dialect)));
+        RoleTables.of(role).all().forEach(table -> script.append(table.script(dialect)));
         if (role == DatabaseRole.STORE) {
           script.append(EntryIndexes.script(dialect, false));
           if (dialect.hasIndexTable()) {

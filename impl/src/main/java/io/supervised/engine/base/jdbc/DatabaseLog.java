@@ -9,7 +9,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Messages about tables and database access. {@code message-ranges.txt} lists the ids. */
+/** Messages about the databases that the members share. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface DatabaseLog extends BasicLogger {
 
@@ -21,15 +21,7 @@ public interface DatabaseLog extends BasicLogger {
       value = "This node can neither read nor create these tables: %s. Run the script that"
           + " 'supervised schema %s' prints, and grant the database user SELECT, INSERT, UPDATE"
           + " and DELETE on the tables.%s")
-  StartupException unusableTables(String tables, Dialect dialect, String reasons);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 4501,
-      value = "The data source of %s is an in-process %s database, which nodes in other"
-          + " processes cannot share. Each process may form a cluster of its own and run the same"
-          + " children. Use a database server, except in tests")
-  void inProcess(String key, String product);
+  StartupException unusableTables(String tables, String dialect, String reasons);
 
   @Message(
       id = 4502,
@@ -70,56 +62,11 @@ public interface DatabaseLog extends BasicLogger {
           + " or complete the rolling restart that changes them")
   String mixedStores(String membersByKind);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 4506,
-      value =
-          "The database %s is untested, and gets the dialect '%s'. %s. Run 'supervised check-store' on it before you rely on it")
-  void untested(String product, Dialect dialect, String lacks);
-
-  @Message(
-      id = Message.NONE,
-      value =
-          "It has no index table, so each query of entities reads all entities of its type. A frozen node keeps its row locks, which"
-              + " can stop the store, until the server ends its session")
-  String untestedLacks();
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 4507,
-      value =
-          "The column content of table supervised_entry holds only %d bytes, so the database rejects larger states. Enlarge it"
-              + " with: ALTER TABLE supervised_entry ALTER COLUMN content SET DATA TYPE %s")
-  void smallColumn(int bytes, String type);
-
-  @Message(
-      id = 4508,
-      value =
-          "No JDBC driver accepts the URL. Check the URL, and name the driver's jar files with --driver")
-  String noDriver();
-
-  @Message(
-      id = 4509,
-      value =
-          "Cannot connect to the database: %s. Check the URL, the user, the password and the driver's jar files")
-  String notConnected(String reason);
-
-  @Message(id = 4510, value = "These scratch tables could not be removed: %s. Drop them by hand")
-  String scratchTablesLeft(String tables);
-
   @Message(
       id = Message.NONE,
       value = ". The connection probably passes through PgBouncer in transaction mode: add"
           + " prepareThreshold=0 to the JDBC URL")
   String pgBouncerAdvice();
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 7110,
-      value =
-          "This edition of the database cannot build index %s online, so the store's writes wait until it is built."
-              + " Durable calls can fail meanwhile; repeat them afterwards")
-  void offlineBuild(String index);
 
   @Message(
       id = 7111,

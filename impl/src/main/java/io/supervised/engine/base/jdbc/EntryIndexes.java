@@ -161,7 +161,7 @@ public final class EntryIndexes {
       if (!Objects.equals(NO_ONLINE_BUILD.get(dialect), failed.getErrorCode())) {
         throw failed;
       }
-      DatabaseLog.LOG.offlineBuild(index.name());
+      JdbcLog.LOG.offlineBuild(index.name());
       BriefLockWait.execute(connection, index.create(dialect, false));
     }
   }

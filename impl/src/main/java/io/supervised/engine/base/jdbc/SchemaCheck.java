@@ -1,5 +1,6 @@
 package io.supervised.engine.base.jdbc;
 
+import io.supervised.engine.base.jdbc.SharedDatabase.UnusableTable;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Waits;
 import java.time.Duration;
@@ -24,8 +25,7 @@ public final class SchemaCheck {
    * @throws io.supervised.StartupException if a required table can neither be read nor created
    */
   public static void run(List<SharedDatabase> databases, String threadName) {
-    Map<DatabaseRole, CompletableFuture<List<UnusableTableException>>> results =
-        new LinkedHashMap<>();
+    Map<DatabaseRole, CompletableFuture<List<UnusableTable>>> results = new LinkedHashMap<>();
     Set<String> untested = ConcurrentHashMap.newKeySet();
     for (SharedDatabase database : databases) {
       results.put(
@@ -39,18 +39,17 @@ public final class SchemaCheck {
             !result.getKey().isRequired() || Waits.join(result.getValue()).isEmpty())) {
       return;
     }
-    List<UnusableTableException> unusable =
+    List<UnusableTable> unusable =
         results.values().stream().flatMap(result -> Waits.join(result).stream()).toList();
     throw DatabaseLog.LOG.unusableTables(
-        unusable.stream().map(each -> each.table).collect(Collectors.joining(", ")),
-        unusable.get(0).dialect,
+        unusable.stream().map(UnusableTable::name).collect(Collectors.joining(", ")),
+        unusable.get(0).dialect(),
         unusable.stream()
-            .map(each -> "\n  " + each.table + ": " + each.getMessage())
+            .map(each -> "\n  " + each.name() + ": " + each.reason())
             .collect(Collectors.joining()));
   }
 
-  private static List<UnusableTableException> prepare(
-      SharedDatabase database, Set<String> untested) {
+  private static List<UnusableTable> prepare(SharedDatabase database, Set<String> untested) {
     try {
       return database.prepare(LIMIT, untested);
     } catch (Exception unreachable) {

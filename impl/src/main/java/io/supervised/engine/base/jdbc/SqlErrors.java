@@ -49,7 +49,7 @@ public final class SqlErrors {
   }
 
   /** Whether PostgreSQL's prepared statements differ from the driver's, because a proxy has exchanged the session. */
-  static boolean isLostStatement(Throwable failure) {
+  public static boolean isLostStatement(Throwable failure) {
     return failure instanceof SQLException sql
         && ("42P05".equals(sql.getSQLState()) || "26000".equals(sql.getSQLState()));
   }

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.arbiter;
 import static io.supervised.engine.base.jdbc.Statements.update;
 
 import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.JdbcDatabase;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.Statements;
 import io.supervised.engine.base.jdbc.Statements.RowReader;
@@ -19,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -45,12 +47,13 @@ public final class JdbcNodeTable implements NodeTable {
   /** The supplier is asked for each connection. */
   public JdbcNodeTable(Supplier<DataSource> dataSource, String cluster) {
     this.transactions = new TransactionRunner(dataSource, Tables.NODES);
-    this.database = new SharedDatabase(DatabaseRole.DISCOVERY, dataSource);
+    this.database = new JdbcDatabase(DatabaseRole.DISCOVERY, dataSource);
     this.cluster = cluster;
   }
 
-  public SharedDatabase database() {
-    return database;
+  @Override
+  public Optional<SharedDatabase> database() {
+    return Optional.of(database);
   }
 
   @Override

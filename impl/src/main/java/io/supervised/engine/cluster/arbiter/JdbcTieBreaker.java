@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.arbiter;
 
 import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.JdbcDatabase;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.base.jdbc.TransactionRunner;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -42,13 +44,14 @@ public final class JdbcTieBreaker implements TieBreaker {
    */
   public JdbcTieBreaker(Supplier<DataSource> dataSource, String cluster, Duration limit) {
     this.transactions = new TransactionRunner(dataSource, Tables.TIE_BREAKER);
-    this.database = new SharedDatabase(DatabaseRole.TIE_BREAKER, dataSource);
+    this.database = new JdbcDatabase(DatabaseRole.TIE_BREAKER, dataSource);
     this.table = new TieBreakerTable(cluster);
     this.limit = limit;
   }
 
-  public SharedDatabase database() {
-    return database;
+  @Override
+  public Optional<SharedDatabase> database() {
+    return Optional.of(database);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.supervised.engine.cluster.arbiter;
 
+import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.core.state.Acceptor;
+import java.util.Optional;
 
 /** Stores a voter's state outside the cluster, shared by all its nodes. */
 public interface TieBreaker {
@@ -28,4 +30,9 @@ public interface TieBreaker {
 
   /** Its value of {@code supervised.quorum.tie-breaker}. */
   String kind();
+
+  /** The database that stores the state; empty for another kind of storage. */
+  default Optional<SharedDatabase> database() {
+    return Optional.empty();
+  }
 }

@@ -1,11 +1,13 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Effect;
 import io.supervised.engine.core.message.Input;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The registrations and the generation of one cluster in a database. */
 public interface NodeTable {
@@ -22,4 +24,9 @@ public interface NodeTable {
 
   /** The addresses that the last heartbeat read. Does not block. */
   List<Address> addresses();
+
+  /** The database of the table; empty if it has none, as in a simulation. */
+  default Optional<SharedDatabase> database() {
+    return Optional.empty();
+  }
 }

@@ -5,6 +5,7 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.store.query.IndexTable;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.registrar.SegmentPart;
@@ -28,7 +29,8 @@ public final class QueryFeature {
     configuration
         .cluster()
         .store()
-        .ifPresent(store -> store.indexValuesOf(
+        .ifPresent(store -> IndexTable.addTo(
+            store,
             IndexedTypes.of(configuration, beans, stateCodec),
             type -> IndexedTypes.isResponsible(state.get(), type)));
     segments.addPart(

@@ -3,7 +3,6 @@ package io.supervised.engine.feature.query;
 import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.query.IndexTable;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.command.RegistrarClient;
@@ -29,7 +28,7 @@ public record QueryRunner(
     Optional<IndexTable> table = configuration
         .cluster()
         .store()
-        .flatMap(Store::index)
+        .flatMap(IndexTable::of)
         .filter(index -> index.covers(selection.prefix()));
     if (table.isPresent()) {
       return TableScan.run(table.get(), selection, aggregate, this, limit);

@@ -11,23 +11,21 @@ import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.spill.Spiller;
+import io.supervised.engine.registry.store.backend.DerivedRows;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.EntryLookup;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.LocalEntries;
 import io.supervised.engine.registry.store.backend.Origin;
+import io.supervised.engine.registry.store.backend.RowLoss;
+import io.supervised.engine.registry.store.backend.SharedTable;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreLocation;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.registry.store.journal.FileOperations;
 import io.supervised.engine.registry.store.journal.JournalDirectory;
 import io.supervised.engine.registry.store.journal.LenientDirectorySync;
-import io.supervised.engine.registry.store.query.IndexTable;
-import io.supervised.engine.registry.store.query.IndexedType;
-import io.supervised.engine.registry.store.table.DatabaseLocation;
-import io.supervised.engine.registry.store.table.RowLoss;
-import io.supervised.engine.registry.store.table.TableBackend;
-import io.supervised.engine.registry.store.table.TransactionalRows;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -40,10 +38,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +65,8 @@ public final class Store {
   private volatile long spillCompacted;
   private volatile StoreLocation.@Nullable Opened opened;
   private volatile Optional<EntryArchive> archive = Optional.empty();
-  private volatile List<IndexedType> indexedTypes = List.of();
-  private volatile Predicate<IndexedType> buildsIndex = type -> false;
-  private volatile Optional<IndexTable> index = Optional.empty();
+  private volatile Optional<DerivedRows.Factory> deriving = Optional.empty();
+  private volatile Optional<DerivedRows> derived = Optional.empty();
   private final AtomicLong progress = new AtomicLong();
   private volatile @Nullable StoreWriter writer;
   private volatile LongConsumer writes = nanos -> {};
@@ -94,20 +89,6 @@ public final class Store {
     return new Store(
         new JournalDirectory(
             directory, origin, force, clock, new LenientDirectorySync(FileOperations.REAL)),
-        FailurePolicy.DEFAULT,
-        clock);
-  }
-
-  /**
-   * A store in a table of a database, which all nodes share.
-   *
-   * @param dataSource called for each connection
-   * @param segments the number of segments that names hash to
-   */
-  public static Store in(
-      Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
-    return new Store(
-        new DatabaseLocation(dataSource, new Origin(cluster, segments)),
         FailurePolicy.DEFAULT,
         clock);
   }
@@ -157,10 +138,8 @@ public final class Store {
     opened = created;
     archive =
         table().filter(table -> policy.refuses()).map(table -> table.archive(node, this::submit));
-    index = archive
-        .filter(any -> !indexedTypes.isEmpty())
-        .flatMap(
-            rows -> IndexTable.open(table().orElseThrow(), rows, policy.hardLimit(), indexedTypes));
+    derived = archive.flatMap(rows ->
+        deriving.flatMap(factory -> factory.open(table().orElseThrow(), rows, policy.hardLimit())));
     StoreLog.LOG.opened(node, created.backend(), policy.refuses() ? "refuse" : "continue");
   }
 
@@ -179,7 +158,7 @@ public final class Store {
 
   /** The last round in which one of the entries that {@link #load} omits was written; 0 if there is none. */
   public long lastArchivedRound() {
-    return table().map(TableBackend::lastArchivedRound).orElse(0L);
+    return table().map(SharedTable::lastArchivedRound).orElse(0L);
   }
 
   /** The number of entries that {@link #load} has read so far. Never blocks. */
@@ -192,24 +171,19 @@ public final class Store {
     return archive;
   }
 
-  /**
-   * Makes a store with an {@link #archive} index the states of some types. To be called before {@link #open}.
-   *
-   * @param responsible whether this node is the one that indexes the existing states of a type at present
-   */
-  public void indexValuesOf(List<IndexedType> types, Predicate<IndexedType> responsible) {
-    buildsIndex = responsible;
-    indexedTypes = types;
+  /** Makes a store with an {@link #archive} maintain further rows. To be called before {@link #open}. */
+  public void deriveWith(DerivedRows.Factory factory) {
+    deriving = Optional.of(factory);
   }
 
-  /** Present from {@link #open} on, if there are types to index and the database supports that. */
-  public Optional<IndexTable> index() {
-    return index;
+  /** Present from {@link #open} on, if there are rows to derive and the database supports them. */
+  public Optional<DerivedRows> derivedRows() {
+    return derived;
   }
 
   /** Whether the store may have entries that this node needs and the running members do not hold, because they use the {@link #archive}. */
   public boolean hasArchivedEntries() {
-    return archive.isEmpty() && table().filter(TableBackend::isMigrated).isPresent();
+    return archive.isEmpty() && table().filter(SharedTable::isMigrated).isPresent();
   }
 
   /** Indexes the table of the {@link #archive} in the background, while this node is the one that is responsible for it. The store must be started. */
@@ -218,16 +192,15 @@ public final class Store {
         .filter(table -> policy.refuses())
         .ifPresent(table -> requireNonNull(writer, "not started").everyTick(() -> {
           table.migrateIfDue(responsible);
-          index.ifPresent(values -> values.buildIfDue(buildsIndex));
+          derived.ifPresent(DerivedRows::buildIfDue);
         }));
-    index.ifPresent(values ->
-        requireNonNull(writer, "not started").everyTick(() -> values.installIfDue(buildsIndex)));
+    derived.ifPresent(rows -> requireNonNull(writer, "not started").everyTick(rows::installIfDue));
   }
 
   /** The loss that {@link #acceptLoss} would accept. Blocks. */
   public Optional<RowLoss> loss() {
     try {
-      Optional<TableBackend> table = table();
+      Optional<SharedTable> table = table();
       return table.isPresent() ? table.get().loss() : Optional.empty();
     } catch (Exception failed) {
       throw StoreLog.LOG.notQueried(FailureText.of(failed));
@@ -237,16 +210,16 @@ public final class Store {
   /** Makes the {@link #archive} available again after the database has lost rows; returns whether it had. Blocks. */
   public boolean acceptLoss() {
     try {
-      Optional<TableBackend> table = table();
+      Optional<SharedTable> table = table();
       return table.isPresent() && table.get().acceptLoss();
     } catch (Exception failed) {
       throw StoreLog.LOG.notQueried(FailureText.of(failed));
     }
   }
 
-  private Optional<TableBackend> table() {
+  private Optional<SharedTable> table() {
     StoreLocation.Opened open = opened;
-    return open != null && open.backend() instanceof TableBackend table
+    return open != null && open.backend() instanceof SharedTable table
         ? Optional.of(table)
         : Optional.empty();
   }
@@ -260,7 +233,7 @@ public final class Store {
   public void start(LocalEntries present, EntryLookup registry) {
     StoreBackend backend = requireNonNull(opened, "not open").backend();
     StoreWriter created = new StoreWriter(node, backend, policy, present, registry, clock, writes);
-    index.ifPresent(values -> created.includeDerived(values::termBytes));
+    derived.ifPresent(rows -> created.includeDerived(rows::bytesOf));
     writer = created;
     spillCompacted = clock.millis();
     created.start(this::maintainSpillFile);
@@ -359,9 +332,7 @@ public final class Store {
 
   /** Direct access to the rows of a database store; empty for a directory. */
   public Optional<TransactionalRows> transactionalRows() {
-    return location instanceof DatabaseLocation database
-        ? Optional.of(database.transactionalRows(policy))
-        : Optional.empty();
+    return location.transactionalRows(policy);
   }
 
   /** Sets the observer that gets the duration of each written batch, in nanoseconds. To be called before {@link #start}. */

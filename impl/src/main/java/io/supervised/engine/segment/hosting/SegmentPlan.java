@@ -9,7 +9,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.history.OperationIds;
-import io.supervised.engine.registry.store.table.TransactionalRows;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.RestartBackoff;
 import io.supervised.engine.segment.StartRequest;

@@ -6,7 +6,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.registry.store.table.TransactionalRows;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.segment.SegmentLog;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -12,7 +12,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
-import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.launcher.DatabaseKind;
@@ -54,8 +54,8 @@ class BackupUnderLoadTest {
     try (DatabaseServer database = new DatabaseServer(DatabaseKind.POSTGRESQL);
         BackupCluster target = new BackupCluster("load-target")) {
       int[] before = backUpUnderLoad(directory, file);
-      UnaryOperator<ClusterOptions> stored = options -> options.with(
-          Store.in(database::source, options.name(), options.segments(), Clock.systemUTC()));
+      UnaryOperator<ClusterOptions> stored = options -> options.with(DatabaseStore.in(
+          database::source, options.name(), options.segments(), Clock.systemUTC()));
       ClusterSupervisor first = target.start("a", stored);
       // only the gauge of node b has no place here
       assertThat(command(first, 1, "restore", file, "--json"))

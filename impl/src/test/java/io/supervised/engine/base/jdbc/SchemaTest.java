@@ -86,7 +86,7 @@ class SchemaTest {
 
   @Test
   void a_table_without_its_primary_key_is_found() throws Exception {
-    assertThat(new SharedDatabase(DatabaseRole.DISCOVERY, database::source).tablesWithoutKey(SOON))
+    assertThat(new JdbcDatabase(DatabaseRole.DISCOVERY, database::source).tablesWithoutKey(SOON))
         .isEmpty();
     check(database.source());
     assertThatMissingKeyIsFound(database.source(), "PRIMARY KEY");
@@ -146,7 +146,7 @@ class SchemaTest {
       derby.execute("CREATE TABLE supervised_entry (id VARCHAR(64) NOT NULL PRIMARY KEY,"
           + " cluster_name VARCHAR(200), newness VARCHAR(200), content BLOB(1M), status INTEGER)");
 
-      SchemaCheck.run(List.of(new SharedDatabase(DatabaseRole.STORE, derby::source)), "schema");
+      SchemaCheck.run(List.of(new JdbcDatabase(DatabaseRole.STORE, derby::source)), "schema");
       EntryIndexes.addColumns(connection);
 
       assertThat(EntryIndexes.hasColumns(connection)).isTrue();
@@ -162,7 +162,7 @@ class SchemaTest {
   void an_in_process_database_gets_a_warning() {
     LogCapture log = new LogCapture("io.supervised.store");
     try {
-      SchemaCheck.run(List.of(new SharedDatabase(DatabaseRole.STORE, database::source)), "schema");
+      SchemaCheck.run(List.of(new JdbcDatabase(DatabaseRole.STORE, database::source)), "schema");
       assertThat(log.with("SUPV04501")).isNotEmpty();
     } finally {
       log.close();
@@ -182,7 +182,7 @@ class SchemaTest {
     "jdbc:postgresql://db/shop, false"
   })
   void in_process_databases_are_recognised_by_their_url(String url, boolean inProcess) {
-    assertThat(SharedDatabase.isInProcess(url)).isEqualTo(inProcess);
+    assertThat(JdbcDatabase.isInProcess(url)).isEqualTo(inProcess);
   }
 
   @ParameterizedTest
@@ -203,7 +203,7 @@ class SchemaTest {
 
   private static List<SharedDatabase> inAllRoles(DataSource source) {
     return Stream.of(DatabaseRole.values())
-        .map(role -> new SharedDatabase(role, () -> source))
+        .<SharedDatabase>map(role -> new JdbcDatabase(role, () -> source))
         .toList();
   }
 

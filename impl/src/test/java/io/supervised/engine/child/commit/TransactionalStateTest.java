@@ -23,6 +23,7 @@ import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
@@ -194,7 +195,8 @@ class TransactionalStateTest {
         DataSource.class,
         (self, method, arguments) ->
             ENLISTED.get() == null ? method.invoke(database.source(), arguments) : ENLISTED.get());
-    Store store = Store.in(() -> enlisting, options.name(), options.segments(), Clock.systemUTC());
+    Store store =
+        DatabaseStore.in(() -> enlisting, options.name(), options.segments(), Clock.systemUTC());
     SupervisedBean bean = SupervisedBean.of(
             "ledger", Ledger.class, InstanceFactory.of(() -> new Ledger(this)))
         .withState(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)

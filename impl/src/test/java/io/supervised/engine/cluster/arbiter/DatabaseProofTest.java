@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.base.jdbc.DatabaseRole;
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.jdbc.JdbcDatabase;
+import io.supervised.engine.base.jdbc.RoleTables;
 import io.supervised.engine.base.jdbc.Statements;
 import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
@@ -243,7 +244,7 @@ class DatabaseProofTest {
     try (Connection connection = database.connect();
         Statement statement = connection.createStatement();
         ResultSet count = statement.executeQuery(
-            "SELECT COUNT(*) FROM " + role.tables().get(0).name())) {
+            "SELECT COUNT(*) FROM " + RoleTables.of(role).all().get(0).name())) {
       count.next();
       return count.getInt(1);
     }
@@ -278,7 +279,7 @@ class DatabaseProofTest {
           id,
           this);
       proof =
-          new DatabaseProof(name, List.of(new SharedDatabase(role, () -> source)), network, lease);
+          new DatabaseProof(name, List.of(new JdbcDatabase(role, () -> source)), network, lease);
       provers.add(this);
     }
 

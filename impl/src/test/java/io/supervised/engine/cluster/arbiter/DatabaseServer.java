@@ -35,7 +35,7 @@ public final class DatabaseServer extends DatabaseProcess {
     return kind;
   }
 
-  Connection connect() throws SQLException {
+  public Connection connect() throws SQLException {
     return DriverManager.getConnection(url());
   }
 

@@ -55,7 +55,7 @@ public final class TestDatabase implements AutoCloseable {
     return source;
   }
 
-  Connection connect() throws SQLException {
+  public Connection connect() throws SQLException {
     return source.getConnection();
   }
 

@@ -32,6 +32,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.registry.store.table.EntryTable;
 import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
@@ -155,7 +156,8 @@ class LateRowsTest {
     Map<Late, LateRow> following = lateRows();
     Map<String, LateRow> pending = new ConcurrentHashMap<>();
     overtaking.values().forEach(row -> pending.put(rowId(row.key()), row));
-    Store previous = Store.in(database::source, CLUSTER, QueryCluster.SEGMENTS, Clock.systemUTC())
+    Store previous = DatabaseStore.in(
+            database::source, CLUSTER, QueryCluster.SEGMENTS, Clock.systemUTC())
         .with(new FailurePolicy(true, SOON));
     Node node = DeliveryControl.node(successor).orElseThrow();
     previous.open("previous", key -> node.directory().segmentOf(RegistryKey.childOf(key)));

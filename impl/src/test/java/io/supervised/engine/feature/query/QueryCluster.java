@@ -20,8 +20,8 @@ import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.engine.codec.mapping.AdapterRules;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
@@ -71,7 +71,7 @@ public final class QueryCluster implements AutoCloseable {
     return new QueryCluster(
         name,
         options -> options.with(
-            Store.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
+            DatabaseStore.in(() -> database, options.name(), options.segments(), Clock.systemUTC())
                 .with(new FailurePolicy(true, TestTimeouts.SOON))));
   }
 

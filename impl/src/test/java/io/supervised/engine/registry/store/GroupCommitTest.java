@@ -14,6 +14,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
@@ -151,7 +152,7 @@ class GroupCommitTest {
 
   private Store store(DataSource source) {
     ClusterOptions options = nodes.options();
-    return Store.in(() -> source, options.name(), options.segments(), Clock.systemUTC())
+    return DatabaseStore.in(() -> source, options.name(), options.segments(), Clock.systemUTC())
         .with(new FailurePolicy(true, SOON));
   }
 

@@ -14,6 +14,7 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.store.journal.JournalNames;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -188,7 +189,7 @@ class StoreImportTest {
   }
 
   private Store table(DataSource source) {
-    return Store.in(
+    return DatabaseStore.in(
         () -> source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC());
   }
 

@@ -18,6 +18,7 @@ import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
@@ -142,7 +143,7 @@ class StoreOutageTest {
   }
 
   private Store store(DataSource source) {
-    return Store.in(
+    return DatabaseStore.in(
         () -> source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC());
   }
 

@@ -21,6 +21,7 @@ import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
@@ -107,7 +108,7 @@ final class StoredProcess {
       return Store.in(Path.of(where), CLUSTER, SEGMENTS, false, Clock.systemUTC());
     }
     DataSource database = TestDatabase.poolOf(() -> DriverManager.getConnection(where));
-    return Store.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC());
+    return DatabaseStore.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC());
   }
 
   private static ClusterSupervisor node(int number, Store store, int port) {

@@ -17,8 +17,8 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.store.Intercepted;
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -110,8 +110,8 @@ class MixedDeploymentTest {
             return real.proceed();
           });
       ClusterOptions plain = stored.options();
-      ClusterOptions options =
-          plain.with(Store.in(() -> source, plain.name(), plain.segments(), Clock.systemUTC())
+      ClusterOptions options = plain.with(
+          DatabaseStore.in(() -> source, plain.name(), plain.segments(), Clock.systemUTC())
               .with(new FailurePolicy(true, SOON)));
       stored.start(TestNodes.configuration(options).named("a"), OLD);
 

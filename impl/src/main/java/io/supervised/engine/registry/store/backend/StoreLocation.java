@@ -43,6 +43,11 @@ public interface StoreLocation {
     return Optional.empty();
   }
 
+  /** Direct access to the rows of a database; empty for a directory. */
+  default Optional<TransactionalRows> transactionalRows(FailurePolicy policy) {
+    return Optional.empty();
+  }
+
   /** The directory of the spill file. */
   Path scratchDirectory();
 

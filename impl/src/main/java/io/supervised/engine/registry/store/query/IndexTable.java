@@ -16,6 +16,8 @@ import io.supervised.engine.codec.index.Selection;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.DerivedRows;
 import io.supervised.engine.registry.store.backend.EntryChange;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.StoreBackoff;
@@ -50,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * none, thereby marks the row, so each query can prove that the index is complete. The table may also have outdated terms. It therefore yields
  * candidates, which the caller checks against their entry and state, or against a {@linkplain SummaryWriter summary} of these. Thread-safe.
  */
-public final class IndexTable {
+public final class IndexTable implements DerivedRows {
   private static final int CONCURRENT_QUERIES = 4;
 
   /** The approximate sizes of a number in a state, and of its row in this table. */
@@ -73,6 +75,7 @@ public final class IndexTable {
   private final EntryTable table;
   private final TransactionRunner transactions;
   private final EntryArchive archive;
+  private final Predicate<IndexedType> responsible;
   private final Duration limit;
   private final Map<String, IndexedType> types;
   private final IndexDefinitions definitions = new IndexDefinitions();
@@ -121,10 +124,15 @@ public final class IndexTable {
   }
 
   private IndexTable(
-      TableBackend backend, EntryArchive archive, Duration limit, List<IndexedType> types) {
+      TableBackend backend,
+      EntryArchive archive,
+      Duration limit,
+      List<IndexedType> types,
+      Predicate<IndexedType> responsible) {
     this.table = backend.entries();
     this.transactions = backend.transactionsOn(Tables.INDEX);
     this.archive = archive;
+    this.responsible = responsible;
     this.limit = limit;
     this.types = types.stream().collect(Collectors.toMap(type -> type.prefix, type -> type));
     this.writer = new IndexWriter(table, definitions, this.types, limit);
@@ -133,11 +141,22 @@ public final class IndexTable {
     this.summaries = new SummaryWriter(table, types);
   }
 
-  /** Creates the table if it is missing, and makes this node's writes maintain it. Empty if the database is not supported. */
-  public static Optional<IndexTable> open(
-      TableBackend backend, EntryArchive archive, Duration limit, List<IndexedType> types) {
-    IndexTable index = new IndexTable(backend, archive, limit, types);
-    return TableBackend.starting(index::attach) ? Optional.of(index) : Optional.empty();
+  /**
+   * Makes a database store create the table if it is missing, and maintain it with this node's writes. To be called before the store opens.
+   *
+   * @param responsible whether this node is the one that indexes the existing states of a type at present
+   */
+  public static void addTo(
+      Store store, List<IndexedType> types, Predicate<IndexedType> responsible) {
+    store.deriveWith((backend, archive, limit) -> Optional.of(types)
+        .filter(any -> !types.isEmpty())
+        .map(any -> new IndexTable((TableBackend) backend, archive, limit, types, responsible))
+        .filter(index -> TableBackend.starting(index::attach)));
+  }
+
+  /** The index of an open store; empty if it has no types to index, or its database is not supported. */
+  public static Optional<IndexTable> of(Store store) {
+    return store.derivedRows().map(IndexTable.class::cast);
   }
 
   private boolean attach() throws Exception {
@@ -166,7 +185,8 @@ public final class IndexTable {
   }
 
   /** Estimates the bytes of the terms of a change, without decoding it. Only a collection has many. */
-  public int termBytes(EntryChange change) {
+  @Override
+  public int bytesOf(EntryChange change) {
     IndexedType type = RegistryKey.isState(change.key()) ? writer.typeOf(change.key()) : null;
     return type != null && type.schema.fields().stream().anyMatch(IndexedField::collection)
         ? Math.min(change.entry().length, Indexed.MAX_ELEMENTS * ELEMENT_BYTES)
@@ -333,7 +353,8 @@ public final class IndexTable {
   }
 
   /** Indexes existing states for a while, of the types for which this node is responsible, or of all if a query has failed for them. Blocks. */
-  public void buildIfDue(Predicate<IndexedType> responsible) {
+  @Override
+  public void buildIfDue() {
     if (!archive.isIndexed() || System.nanoTime() - nextCheck < 0) {
       return;
     }
@@ -377,7 +398,8 @@ public final class IndexTable {
    * Adds to the schema what makes queries fast, if this node is responsible for a type. Blocks as long as any older transaction lasts, such as a
    * dump, and therefore needs another thread than {@link #buildIfDue}.
    */
-  public void installIfDue(Predicate<IndexedType> responsible) {
+  @Override
+  public void installIfDue() {
     if (!archive.isIndexed() || System.nanoTime() - nextInstallation < 0) {
       return;
     }

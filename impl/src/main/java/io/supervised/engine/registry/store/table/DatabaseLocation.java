@@ -1,12 +1,14 @@
 package io.supervised.engine.registry.store.table;
 
 import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.JdbcDatabase;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.registry.store.backend.StoreLocation;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +35,16 @@ public final class DatabaseLocation implements StoreLocation {
         List.of(table.markerId(), EntryTable.BOOKKEEPING.id(LossDetector.witnessKey(table)));
     TransactionRunner.Work<Boolean> indexed =
         connection -> !table.contents(connection, ids).isEmpty();
-    return Optional.of(new SharedDatabase(
+    return Optional.of(new JdbcDatabase(
         DatabaseRole.STORE,
         dataSource,
         policy.refuses() ? Optional.of(indexed) : Optional.empty()));
   }
 
-  public TransactionalRows transactionalRows(FailurePolicy policy) {
+  @Override
+  public Optional<TransactionalRows> transactionalRows(FailurePolicy policy) {
     TransactionRunner own = new TransactionRunner(dataSource, EntryTable.DEFINITION);
-    return new TransactionalRows(dataSource, table, own, policy.hardLimit());
+    return Optional.of(new TableRows(dataSource, table, own, policy.hardLimit()));
   }
 
   @Override

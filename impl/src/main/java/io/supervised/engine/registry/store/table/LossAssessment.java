@@ -2,6 +2,7 @@ package io.supervised.engine.registry.store.table;
 
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.store.backend.RowLoss;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

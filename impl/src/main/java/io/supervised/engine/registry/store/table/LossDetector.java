@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.RowLoss;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import io.supervised.engine.registry.store.table.Timeline.Stamp;
 import java.sql.Connection;

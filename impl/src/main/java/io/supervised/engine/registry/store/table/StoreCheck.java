@@ -5,6 +5,8 @@ import io.supervised.RestartLimit;
 import io.supervised.Token;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.EntryIndexes;
+import io.supervised.engine.base.jdbc.JdbcDatabase;
+import io.supervised.engine.base.jdbc.RoleTables;
 import io.supervised.engine.base.jdbc.ScratchTables;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.SqlErrors;
@@ -112,10 +114,10 @@ public final class StoreCheck {
 
   private void tables() throws Exception {
     for (DatabaseRole role : DatabaseRole.values()) {
-      for (TableDefinition definition : role.tables()) {
+      for (TableDefinition definition : RoleTables.of(role).all()) {
         scratch.create(definition);
       }
-      SharedDatabase database = new SharedDatabase(role, scratch::source);
+      SharedDatabase database = new JdbcDatabase(role, scratch::source);
       require(database.tablesWithoutKey(LIMIT).isEmpty(), "a table has no primary key");
       require(database.hasMark(database.writeMark(LIMIT), LIMIT), "a committed row is missing");
     }

@@ -16,7 +16,8 @@ import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.FailureText;
 import io.supervised.engine.registry.store.backend.LocalEntries;
 import io.supervised.engine.registry.store.backend.OtherClusters;
-import io.supervised.engine.registry.store.backend.StoreBackend;
+import io.supervised.engine.registry.store.backend.RowLoss;
+import io.supervised.engine.registry.store.backend.SharedTable;
 import io.supervised.engine.registry.store.backend.StoreLocation.Opened;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
@@ -38,7 +39,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /** The table as one incarnation of a node uses it. */
-public final class TableBackend implements StoreBackend {
+public final class TableBackend implements SharedTable {
   /** The base time limit for reading, which allows for a pool's slow first connection and for many rows. */
   static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
@@ -98,16 +99,17 @@ public final class TableBackend implements StoreBackend {
     });
   }
 
-  /** Whether all rows are indexed, so that the table can serve as an archive. */
+  @Override
   public boolean isMigrated() {
     return migration.isComplete();
   }
 
-  /** Continues to index the rows, if that is due and this node is responsible. Blocks. */
+  @Override
   public void migrateIfDue(BooleanSupplier responsible) {
     migration.runIfDue(responsible);
   }
 
+  @Override
   public EntryArchive archive(String node, Function<EntryChange, CompletionStage<Void>> writes) {
     TransactionRunner runner = new TransactionRunner(dataSource, EntryTable.DEFINITION);
     return new TableArchive(
@@ -141,7 +143,7 @@ public final class TableBackend implements StoreBackend {
     return entries;
   }
 
-  /** As {@link #read}, for entries that no node has in memory. */
+  @Override
   public void reload(BiConsumer<String, byte[]> action) throws Exception {
     boolean skips = skipsArchivedRows();
     if (refuses) {
@@ -153,7 +155,7 @@ public final class TableBackend implements StoreBackend {
     read(skips, action);
   }
 
-  /** The last round of the rows that {@link #load} skips. */
+  @Override
   public long lastArchivedRound() {
     return skipsArchivedRows()
         ? starting(() -> transactions.withoutSetup(
@@ -161,11 +163,12 @@ public final class TableBackend implements StoreBackend {
         : 0;
   }
 
+  @Override
   public Optional<RowLoss> loss() throws Exception {
     return checks.inAnyMode(READ_TIMEOUT, loss::read);
   }
 
-  /** Returns whether there was a loss to accept. */
+  @Override
   public boolean acceptLoss() throws Exception {
     return checks.inAnyMode(limit, timeline::acceptLoss);
   }

@@ -22,9 +22,10 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
+import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.engine.registry.store.table.EntryTable;
 import io.supervised.engine.registry.store.table.StateTerms;
-import io.supervised.engine.registry.store.table.TransactionalRows;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;
@@ -87,9 +88,9 @@ class TransactionalTermsTest {
     DataSource source = TestDatabase.sourceOf(() -> transaction == null
         ? database.getConnection()
         : TestDatabase.overriding(transaction, "close", open -> {}));
-    Store store = Store.in(() -> source, "shop", 4, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> source, "shop", 4, Clock.systemUTC())
         .with(new FailurePolicy(true, TestTimeouts.SOON));
-    store.indexValuesOf(List.of(ORDER), type -> false);
+    IndexTable.addTo(store, List.of(ORDER), type -> false);
     store.open("a", key -> 0);
     TransactionalRows rows = store.transactionalRows().orElseThrow();
     assertThat(rows.replace(KEY, null, state(1))).isTrue();

@@ -129,7 +129,7 @@ class DatabaseFailoverTest {
   }
 
   private Store store() {
-    return Store.in(
+    return DatabaseStore.in(
             database::source, nodes.options().name(), nodes.options().segments(), Clock.systemUTC())
         .with(new FailurePolicy(true, SOON));
   }

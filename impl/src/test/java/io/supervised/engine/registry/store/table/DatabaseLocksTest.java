@@ -19,6 +19,7 @@ import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreLocation;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.launcher.DatabaseKind;
 import java.nio.file.Path;
@@ -239,7 +240,7 @@ class DatabaseLocksTest {
   }
 
   private Store start(String cluster, Map<String, byte[]> memory) {
-    Store store = Store.in(() -> source, cluster, 64, Clock.systemUTC())
+    Store store = DatabaseStore.in(() -> source, cluster, 64, Clock.systemUTC())
         .with(new FailurePolicy(true, Duration.ofSeconds(5)));
     store.open("a");
     store.start(memory::forEach, memory::get);
@@ -253,7 +254,7 @@ class DatabaseLocksTest {
   }
 
   private static TransactionalRows rows(DataSource from, String cluster) {
-    return Store.in(() -> from, cluster, 64, Clock.systemUTC())
+    return DatabaseStore.in(() -> from, cluster, 64, Clock.systemUTC())
         .transactionalRows()
         .orElseThrow();
   }

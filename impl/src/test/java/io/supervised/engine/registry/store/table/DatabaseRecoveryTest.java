@@ -107,7 +107,8 @@ class DatabaseRecoveryTest {
             }
             return real.proceed();
           });
-      Store store = Store.in(() -> contended, "shop", 64, Clock.systemUTC()).with(LONG_TIMEOUT);
+      Store store =
+          DatabaseStore.in(() -> contended, "shop", 64, Clock.systemUTC()).with(LONG_TIMEOUT);
       stores.add(store);
       assertThat(store.open("b")).containsKey("cart");
     } while (untilDeadlock.get() <= 0);
@@ -305,7 +306,7 @@ class DatabaseRecoveryTest {
   }
 
   private Store start(DataSource from, FailurePolicy policy) {
-    Store store = Store.in(() -> from, "shop", 64, Clock.systemUTC()).with(policy);
+    Store store = DatabaseStore.in(() -> from, "shop", 64, Clock.systemUTC()).with(policy);
     stores.add(store);
     store.open("a");
     store.start(memory::forEach, memory::get);
@@ -314,6 +315,6 @@ class DatabaseRecoveryTest {
   }
 
   private Map<String, byte[]> stored() {
-    return Store.in(database::source, "shop", 64, Clock.systemUTC()).open("reader");
+    return DatabaseStore.in(database::source, "shop", 64, Clock.systemUTC()).open("reader");
   }
 }

@@ -12,6 +12,7 @@ import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.launcher.DatabaseKind;
 import java.sql.Connection;
@@ -143,7 +144,7 @@ class DatabaseServersTest {
   private static TransactionalRows enlisted(Connection transaction) throws SQLException {
     transaction.setAutoCommit(false);
     DataSource source = Intercepted.only(transaction);
-    return Store.in(() -> source, "shop", 64, Clock.systemUTC())
+    return DatabaseStore.in(() -> source, "shop", 64, Clock.systemUTC())
         .transactionalRows()
         .orElseThrow();
   }
@@ -184,6 +185,6 @@ class DatabaseServersTest {
   }
 
   private static Store store(DatabaseServer server) {
-    return Store.in(server::source, "shop", 64, Clock.systemUTC());
+    return DatabaseStore.in(server::source, "shop", 64, Clock.systemUTC());
   }
 }

@@ -69,7 +69,7 @@ class DatabaseStoreTest {
 
   @Test
   void a_missing_data_source_fails_the_start() {
-    Store lost = Store.in(
+    Store lost = DatabaseStore.in(
         () -> {
           throw new IllegalStateException("no data source 'orders'");
         },
@@ -82,6 +82,6 @@ class DatabaseStoreTest {
   }
 
   private Store store(String cluster, int segments) {
-    return Store.in(database::source, cluster, segments, Clock.systemUTC());
+    return DatabaseStore.in(database::source, cluster, segments, Clock.systemUTC());
   }
 }

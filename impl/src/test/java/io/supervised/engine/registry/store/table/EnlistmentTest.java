@@ -8,6 +8,7 @@ import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -27,7 +28,7 @@ class EnlistmentTest {
 
   @BeforeEach
   void createRow() throws SQLException {
-    store = Store.in(database::source, "shop", 4, Clock.systemUTC());
+    store = DatabaseStore.in(database::source, "shop", 4, Clock.systemUTC());
     store.open("a");
     committed = store.transactionalRows().orElseThrow();
     assertThat(committed.replace("order", null, TestFrames.running(1))).isTrue();
@@ -72,7 +73,7 @@ class EnlistmentTest {
 
   private static boolean update(Connection handle) throws SQLException {
     DataSource source = TestDatabase.sourceOf(() -> handle);
-    return Store.in(() -> source, "shop", 4, Clock.systemUTC())
+    return DatabaseStore.in(() -> source, "shop", 4, Clock.systemUTC())
         .transactionalRows()
         .orElseThrow()
         .updateInTransaction("order", TestFrames.running(2));

@@ -517,7 +517,7 @@ class TableArchiveTest {
   }
 
   private Store start(DataSource source, FailurePolicy policy) {
-    Store store = Store.in(() -> source, "shop", 64, Clock.systemUTC()).with(policy);
+    Store store = DatabaseStore.in(() -> source, "shop", 64, Clock.systemUTC()).with(policy);
     stores.add(store);
     store.open("a", key -> RegistryKey.segment(RegistryKey.childOf(key)).orElse(SEGMENT));
     store.startAndCatchUp(none -> {});

@@ -7,6 +7,7 @@ import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.log.StoreLog;
 import io.supervised.engine.registry.store.backend.EntryChange;
+import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.registry.store.table.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,25 +17,20 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Direct access to single rows, for children whose state is written in the application's transaction. No exception contains state. Thread-safe. */
-public record TransactionalRows(
+/** The {@link TransactionalRows} of the entry table. */
+record TableRows(
     Supplier<DataSource> dataSource,
     EntryTable table,
     TransactionRunner transactions,
-    Duration limit) {
+    Duration limit)
+    implements TransactionalRows {
 
-  /** Reads the committed entry of a key, outside the caller's transaction; null if there is none. */
+  @Override
   public byte @Nullable [] read(String key) throws SQLException {
     return inOwnTransaction(connection -> table.entry(connection, key)).orElse(null);
   }
 
-  /**
-   * Replaces an entry if the row has the expected version, outside the caller's transaction. Waits briefly for a transaction that has
-   * locked the row. On PostgreSQL and MariaDB, then ends its session, because a frozen previous owner would never release the lock.
-   *
-   * @param expected null if there must be no row
-   * @throws SQLException if the outcome is unknown
-   */
+  @Override
   public boolean replace(String key, byte @Nullable [] expected, byte[] entry) throws SQLException {
     Row row = row(key, entry);
     return inOwnTransaction(connection -> {
@@ -53,12 +49,7 @@ public record TransactionalRows(
     });
   }
 
-  /**
-   * Replaces an older entry within the transaction of the calling thread, and does not commit.
-   *
-   * @return false if the row is missing or not older
-   * @throws SQLException also if the connection is not enlisted in a transaction
-   */
+  @Override
   public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
     Row row = row(key, entry);
     try (Connection connection = dataSource.get().getConnection()) {

@@ -1,4 +1,4 @@
-package io.supervised.engine.registry.store.table;
+package io.supervised.engine.registry.store.backend;
 
 import io.supervised.engine.registry.log.StoreLog;
 import java.time.Instant;
