@@ -433,8 +433,8 @@
                 <include>io/supervised/engine/node/RegistryInspector*.class</include>
                 <include>io/supervised/engine/registry/store/Intercepted*.class</include>
                 <include>io/supervised/engine/testing/*.class</include>
-                <include>io/supervised/engine/cluster/arbiter/DatabaseServer*.class</include>
-                <include>io/supervised/engine/cluster/arbiter/TestDatabase*.class</include>
+                <include>io/supervised/engine/jdbc/DatabaseServer*.class</include>
+                <include>io/supervised/engine/jdbc/TestDatabase*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -20,7 +20,7 @@ import io.supervised.Supervisor;
 import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.store.Intercepted;

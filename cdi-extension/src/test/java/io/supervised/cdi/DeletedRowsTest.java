@@ -10,7 +10,7 @@ import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ArchiveProbe;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.Durable;

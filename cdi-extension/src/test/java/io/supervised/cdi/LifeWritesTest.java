@@ -12,7 +12,7 @@ import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ArchiveProbe;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.Consistency;

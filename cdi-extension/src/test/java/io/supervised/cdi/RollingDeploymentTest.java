@@ -10,7 +10,7 @@ import io.supervised.Keep;
 import io.supervised.NotExecutedException;
 import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Event;

@@ -12,7 +12,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.cli.CommandRunner;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;

@@ -12,7 +12,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.ReadOnly;
 import io.supervised.SupervisedEntity;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PreDestroy;

@@ -28,7 +28,7 @@ import io.supervised.UnitOfWork;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.state.StateRules;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -2,7 +2,7 @@ package io.supervised.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.DatabaseKind;
 import java.nio.file.Path;

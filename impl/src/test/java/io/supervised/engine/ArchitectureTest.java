@@ -134,10 +134,24 @@ class ArchitectureTest {
         .and(uses("call", "base core codec child problem"))
         .and(uses("segment", "base core codec registry child call problem"))
         .and(uses("node", belowNode + " operator"))
-        .and(uses("feature", belowNode + " node"))
-        .and(uses("admin", belowNode + " operator node feature"))
+        .and(uses("jdbc", "base core codec registry cluster problem"))
+        .and(uses("feature", belowNode + " node jdbc"))
+        .and(uses("admin", belowNode + " operator node jdbc feature"))
         .check(classes);
   }
+
+  /** The command that checks a database opens its connections itself, and passes them to {@code jdbc}. */
+  @ArchTest
+  static final ArchRule all_sql_is_in_one_area = noClasses()
+      .that()
+      .resideInAPackage(ENGINE + "..")
+      .and()
+      .resideOutsideOfPackage(ENGINE + ".jdbc..")
+      .and()
+      .haveNameNotMatching(".*\\.CheckStoreCommand(\\$.*)?")
+      .should()
+      .dependOnClassesThat()
+      .haveNameMatching("java\\.sql\\.(Connection|.*Statement|ResultSet)");
 
   /** The kernel knows no class of a feature, except these types, which define what nodes exchange or store. */
   @ArchTest

@@ -15,7 +15,7 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.TransferBank.Mode;
 import io.supervised.engine.admin.backup.ClusterBackup;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.operator.RecordedWrites.Status;

@@ -14,7 +14,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.TransferBank.Account;
 import io.supervised.engine.TransferBank.Mode;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.LogCapture;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.base.format.GoldenFile;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;

@@ -2,12 +2,12 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.cluster.arbiter.JdbcTieBreaker;
 import io.supervised.engine.cluster.arbiter.TieBreaker;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.jdbc.arbiter.JdbcTieBreaker;
 import io.supervised.engine.node.options.OwnershipOptions;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.supervised.cdi.config;
 
+import io.supervised.engine.jdbc.table.DatabaseStore;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
-import io.supervised.engine.registry.store.table.DatabaseStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.DnsDiscovery;
@@ -9,6 +8,7 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.peer.NodeTable;
 import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.jdbc.arbiter.JdbcNodeTable;
 import io.supervised.engine.node.options.Configuration;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.supervised.cdi.Application;
 import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;

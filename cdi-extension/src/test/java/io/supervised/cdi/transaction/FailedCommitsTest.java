@@ -24,7 +24,7 @@ import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.transaction.JtaDatabase.Commit;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.DatabaseKind;
 import jakarta.annotation.Priority;

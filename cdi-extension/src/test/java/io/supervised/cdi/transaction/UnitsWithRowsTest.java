@@ -19,7 +19,7 @@ import io.supervised.TransactionalState;
 import io.supervised.UnitOfWork;
 import io.supervised.cdi.Application;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;

@@ -1,9 +1,9 @@
 package io.supervised.faults.large;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.supervised.engine.jdbc.table.DatabaseStore;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
-import io.supervised.engine.registry.store.table.DatabaseStore;
 import io.supervised.faults.CommandLine;
 import io.supervised.faults.ExitCode;
 import io.supervised.faults.Folders;

@@ -1,8 +1,8 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.StatusReport.Row;
+import io.supervised.engine.base.database.SqlOutages;
 import io.supervised.engine.base.failure.MessageParser;
-import io.supervised.engine.base.jdbc.SqlOutages;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

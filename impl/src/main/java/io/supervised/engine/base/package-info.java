@@ -8,12 +8,12 @@
  *   <li>{@code wire}: the binary primitives of all codecs, and {@code FrameChannel}, which carries frames between nodes.
  *   <li>{@code format}: {@code FormatGate}, which says which formats all members can read.
  *   <li>{@code version}: {@code BuildVersion}, the version and commit of this build.
- *   <li>{@code jdbc}: {@code TransactionRunner} and {@code TableDefinition}, for the tables in the application's databases.
+ *   <li>{@code database}: {@code SharedDatabase}, the checks of the application's databases, and {@code SqlOutages}.
  *   <li>{@code stub}: {@code StubClass}, which generates the stubs through which applications call children.
  *   <li>{@code problem} and {@code text}: the problem list, and the text forms of durations.
  * </ul>
  *
- * <p>The code runs on the threads of its callers, except that {@code jdbc} uses threads of its own to limit the duration of a transaction.
+ * <p>The code runs on the threads of its callers.
  */
 @NullMarked
 package io.supervised.engine.base;

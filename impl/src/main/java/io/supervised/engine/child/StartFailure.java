@@ -2,8 +2,8 @@ package io.supervised.engine.child;
 
 import io.supervised.OutboxFullException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.database.SqlOutages;
 import io.supervised.engine.base.failure.FailureReason;
-import io.supervised.engine.base.jdbc.SqlOutages;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package io.supervised.engine.node;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.jdbc.SchemaCheck;
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SchemaCheck;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseProof;

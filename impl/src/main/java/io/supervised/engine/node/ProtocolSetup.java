@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.child.delivery.DurableObservers;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.TieBreaker;

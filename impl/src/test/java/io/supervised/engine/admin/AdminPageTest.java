@@ -12,7 +12,7 @@ import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.admin.ShopCluster.Parcel;
 import io.supervised.engine.admin.http.Json;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.TestNodes;
 import java.io.File;

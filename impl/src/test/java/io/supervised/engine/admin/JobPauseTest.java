@@ -26,7 +26,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;

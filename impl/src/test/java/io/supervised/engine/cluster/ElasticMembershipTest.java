@@ -7,14 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.TestSecrets;
+import io.supervised.engine.jdbc.TestDatabase;
+import io.supervised.engine.jdbc.arbiter.JdbcNodeTable;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;

@@ -4,13 +4,13 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.jdbc.TestDatabase;
+import io.supervised.engine.jdbc.table.DatabaseStore;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.registry.store.table.DatabaseStore;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.faults.Folders;
 import io.supervised.launcher.DatabaseKind;
 import io.supervised.tck.Eventually;

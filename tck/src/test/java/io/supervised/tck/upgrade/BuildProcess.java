@@ -1,6 +1,6 @@
 package io.supervised.tck.upgrade;
 
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.LaunchedProcess;

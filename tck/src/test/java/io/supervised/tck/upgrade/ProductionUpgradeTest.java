@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.launcher.DatabaseKind;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.version.BuildVersion;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.launcher.DatabaseKind;
 import io.supervised.launcher.TimeFactor;

@@ -3,8 +3,8 @@ package io.supervised.faults.combination.run;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.supervised.cdi.transaction.JtaDatabase;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.DatabaseServer;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;

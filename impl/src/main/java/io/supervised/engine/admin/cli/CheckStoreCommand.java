@@ -1,11 +1,11 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.base.jdbc.Dialect;
-import io.supervised.engine.base.jdbc.JdbcLog;
-import io.supervised.engine.base.jdbc.ScratchTables;
-import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.database.SqlErrors;
 import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.registry.store.table.StoreCheck;
+import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.JdbcLog;
+import io.supervised.engine.jdbc.ScratchTables;
+import io.supervised.engine.jdbc.table.StoreCheck;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

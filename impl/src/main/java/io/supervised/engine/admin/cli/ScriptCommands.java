@@ -1,9 +1,9 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.base.jdbc.DatabaseRole;
-import io.supervised.engine.base.jdbc.Dialect;
-import io.supervised.engine.base.jdbc.EntryIndexes;
-import io.supervised.engine.base.jdbc.RoleTables;
+import io.supervised.engine.base.database.DatabaseRole;
+import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.EntryIndexes;
+import io.supervised.engine.jdbc.RoleTables;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

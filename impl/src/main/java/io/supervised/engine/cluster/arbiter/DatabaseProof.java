@@ -1,9 +1,9 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.base.jdbc.DatabaseLog;
-import io.supervised.engine.base.jdbc.DatabaseRole;
-import io.supervised.engine.base.jdbc.SharedDatabase;
-import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.database.DatabaseLog;
+import io.supervised.engine.base.database.DatabaseRole;
+import io.supervised.engine.base.database.SharedDatabase;
+import io.supervised.engine.base.database.SqlErrors;
 import io.supervised.engine.base.problem.Problems;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;

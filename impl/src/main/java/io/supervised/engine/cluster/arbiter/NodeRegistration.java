@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.database.SqlErrors;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.ThreadPools;

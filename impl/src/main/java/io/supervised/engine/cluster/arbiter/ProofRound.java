@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import io.supervised.engine.base.jdbc.DatabaseLog;
-import io.supervised.engine.base.jdbc.DatabaseRole;
-import io.supervised.engine.base.jdbc.SharedDatabase;
-import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.database.DatabaseLog;
+import io.supervised.engine.base.database.DatabaseRole;
+import io.supervised.engine.base.database.SharedDatabase;
+import io.supervised.engine.base.database.SqlErrors;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.peer.Inquiry.Reply;
 import io.supervised.engine.cluster.peer.NodePorts;

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.core.state.Acceptor;
 import java.util.Optional;

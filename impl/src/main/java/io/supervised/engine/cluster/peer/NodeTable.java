@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Effect;

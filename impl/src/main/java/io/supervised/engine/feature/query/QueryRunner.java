@@ -1,9 +1,9 @@
 package io.supervised.engine.feature.query;
 
 import io.supervised.engine.codec.index.Selection;
+import io.supervised.engine.jdbc.query.IndexTable;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.registry.store.query.IndexTable;
 import io.supervised.engine.segment.SegmentMatches;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.hosting.SegmentHost;

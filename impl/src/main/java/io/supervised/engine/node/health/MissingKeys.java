@@ -1,7 +1,7 @@
 package io.supervised.engine.node.health;
 
-import io.supervised.engine.base.jdbc.DatabaseLog;
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.DatabaseLog;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.base.problem.Problems;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;

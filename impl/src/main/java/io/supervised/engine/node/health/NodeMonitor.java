@@ -1,6 +1,6 @@
 package io.supervised.engine.node.health;
 
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.base.thread.Waits;

@@ -1,6 +1,6 @@
 package io.supervised.engine.node.health;
 
-import io.supervised.engine.base.jdbc.DatabaseLog;
+import io.supervised.engine.base.database.DatabaseLog;
 import io.supervised.engine.base.problem.Problems;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.problem.Problem;

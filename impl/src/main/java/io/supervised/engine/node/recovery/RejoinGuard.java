@@ -1,7 +1,7 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.base.jdbc.DatabaseLog;
+import io.supervised.engine.base.database.DatabaseLog;
 import io.supervised.engine.base.problem.Problems;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.core.State;

@@ -1,6 +1,6 @@
 package io.supervised.engine.node.recovery;
 
-import io.supervised.engine.base.jdbc.DatabaseLog;
+import io.supervised.engine.base.database.DatabaseLog;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.replica.EntryRestorer;

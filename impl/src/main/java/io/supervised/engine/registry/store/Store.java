@@ -3,7 +3,7 @@ package io.supervised.engine.registry.store;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.CommitTargets;
 import io.supervised.engine.registry.EntryArchive;

@@ -3,12 +3,12 @@ package io.supervised.engine.admin.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.base.jdbc.Dialect;
-import io.supervised.engine.base.jdbc.ScratchTables;
-import io.supervised.engine.base.jdbc.Tables;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.ScratchTables;
+import io.supervised.engine.jdbc.Tables;
+import io.supervised.engine.jdbc.TestDatabase;
+import io.supervised.engine.jdbc.table.StoreCheck;
 import io.supervised.engine.registry.store.Intercepted;
-import io.supervised.engine.registry.store.table.StoreCheck;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.sql.Connection;

@@ -13,7 +13,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.cluster.ReplicaOptions;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.store.Store;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -11,7 +11,7 @@ import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestTimeouts;
 import java.sql.SQLException;

@@ -15,7 +15,7 @@ import io.supervised.StateUnavailableException;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.admin.Chromium;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestTimeouts;

@@ -10,7 +10,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import java.lang.reflect.InvocationTargetException;

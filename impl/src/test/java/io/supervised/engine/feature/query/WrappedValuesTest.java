@@ -9,7 +9,7 @@ import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.SupervisedEntity;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.spi.ValueAdapter;
 import java.nio.file.Path;
 import java.sql.SQLException;

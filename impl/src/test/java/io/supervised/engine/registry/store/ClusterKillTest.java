@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.launcher.DatabaseKind;
 import io.supervised.launcher.LaunchedProcess;

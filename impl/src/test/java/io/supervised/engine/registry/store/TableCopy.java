@@ -1,6 +1,6 @@
 package io.supervised.engine.registry.store;
 
-import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.jdbc.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,6 +1,6 @@
 package io.supervised.engine.registry.store.backend;
 
-import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.database.SqlErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;

@@ -1,7 +1,7 @@
 package io.supervised.engine.registry.store.backend;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.spill.SpillFile;
 import java.nio.file.Path;

@@ -1,0 +1,149 @@
+package io.supervised.engine.jdbc;
+
+import io.supervised.engine.base.database.DatabaseRole;
+import io.supervised.engine.base.database.SharedDatabase;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+
+/** A {@link SharedDatabase} behind a data source. Thread-safe. */
+public final class JdbcDatabase implements SharedDatabase {
+
+  private static final Pattern IN_PROCESS = Pattern.compile(
+      "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:|duckdb:)");
+
+  private static final int CONTENT_BYTES = 1_000_000_000;
+
+  private final DatabaseRole role;
+  private final RoleTables tables;
+  private final TransactionRunner transactions;
+  private final Optional<TransactionRunner.Work<Boolean>> soleCopy;
+
+  /** The supplier is asked for each connection. */
+  public JdbcDatabase(DatabaseRole role, Supplier<DataSource> dataSource) {
+    this(role, dataSource, Optional.empty());
+  }
+
+  /** {@code soleCopy} implements {@link #isSoleCopy}; it is empty for a database that never has the only copy. */
+  public JdbcDatabase(
+      DatabaseRole role,
+      Supplier<DataSource> dataSource,
+      Optional<TransactionRunner.Work<Boolean>> soleCopy) {
+    this.soleCopy = soleCopy;
+    this.role = role;
+    this.tables = RoleTables.of(role);
+    this.transactions = new TransactionRunner(dataSource, tables.markTable());
+  }
+
+  @Override
+  public DatabaseRole role() {
+    return role;
+  }
+
+  @Override
+  public List<UnusableTable> prepare(Duration limit, Set<String> reported) throws Exception {
+    return transactions.withoutSetup(limit, connection -> {
+      Dialect dialect = Dialect.of(connection);
+      String product = connection.getMetaData().getDatabaseProductName();
+      if (!dialect.isTested() && reported.add(product)) {
+        JdbcLog.LOG.untested(product, dialect, JdbcLog.LOG.untestedLacks());
+      }
+      if (isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
+        JdbcLog.LOG.inProcess(role.key(), product);
+      }
+      List<UnusableTable> unusable = new ArrayList<>();
+      for (TableDefinition table : tables.all()) {
+        try {
+          table.createIfMissing(connection);
+        } catch (UnusableTableException failed) {
+          unusable.add(new UnusableTable(
+              failed.table, String.valueOf(failed.dialect), String.valueOf(failed.getMessage())));
+        }
+      }
+      if (dialect == Dialect.STANDARD && role == DatabaseRole.STORE && unusable.isEmpty()) {
+        warnOfSmallColumn(connection);
+      }
+      return unusable;
+    });
+  }
+
+  /** Earlier releases created the column with the database's default size. */
+  private static void warnOfSmallColumn(Connection connection) throws SQLException {
+    try (Statement query = connection.createStatement();
+        ResultSet none = query.executeQuery("SELECT content FROM supervised_entry WHERE 1 = 0")) {
+      int bytes = none.getMetaData().getPrecision(1);
+      if (bytes > 0 && bytes < CONTENT_BYTES) {
+        JdbcLog.LOG.smallColumn(bytes, Dialect.STANDARD.bytesType());
+      }
+    }
+  }
+
+  @Override
+  public List<String> tablesWithoutKey(Duration limit) throws Exception {
+    return transactions.withoutSetup(limit, connection -> {
+      List<String> names = new ArrayList<>();
+      for (TableDefinition table : tables.all()) {
+        if (table.lacksKey(connection)) {
+          names.add(table.name());
+        }
+      }
+      return names;
+    });
+  }
+
+  @Override
+  public boolean isSoleCopy(Duration limit) throws Exception {
+    return soleCopy.isPresent() && forProof(limit, soleCopy.get());
+  }
+
+  static boolean isInProcess(String url) {
+    return IN_PROCESS.matcher(url).lookingAt();
+  }
+
+  @Override
+  public String writeMark(Duration limit) throws Exception {
+    String mark = "#proof-" + UUID.randomUUID();
+    return forProof(limit, connection -> {
+      try (PreparedStatement insert = connection.prepareStatement(tables.insertMark())) {
+        insert.setString(1, mark);
+        if (role == DatabaseRole.STORE) {
+          insert.setBytes(2, new byte[1]); // SQL has no portable binary literal
+        }
+        insert.executeUpdate();
+      }
+      connection.commit();
+      return mark;
+    });
+  }
+
+  @Override
+  public boolean hasMark(String mark, Duration limit) throws Exception {
+    return forProof(
+        limit, connection -> Statements.exists(connection, "SELECT 1" + tables.fromMark(), mark));
+  }
+
+  @Override
+  public void removeMark(String mark, Duration limit) throws Exception {
+    TransactionRunner.repeatingOnConflict(() -> transactions.withoutSetup(limit, connection -> {
+      Statements.update(connection, "DELETE" + tables.fromMark(), mark);
+      connection.commit();
+      return true;
+    }));
+  }
+
+  /** A failure would end the start of a node, so a conflict with the running nodes must not count as one. */
+  private <V> V forProof(Duration limit, TransactionRunner.Work<V> work) throws Exception {
+    return TransactionRunner.repeatingOnConflict(() -> transactions.within(limit, work));
+  }
+}

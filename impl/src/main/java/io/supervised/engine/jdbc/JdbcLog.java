@@ -1,0 +1,69 @@
+package io.supervised.engine.jdbc;
+
+import java.lang.invoke.MethodHandles;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Messages about tables and database access. {@code message-ranges.txt} lists the ids. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+public interface JdbcLog extends BasicLogger {
+
+  JdbcLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), JdbcLog.class, "io.supervised.store");
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4501,
+      value = "The data source of %s is an in-process %s database, which nodes in other"
+          + " processes cannot share. Each process may form a cluster of its own and run the same"
+          + " children. Use a database server, except in tests")
+  void inProcess(String key, String product);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4506,
+      value =
+          "The database %s is untested, and gets the dialect '%s'. %s. Run 'supervised check-store' on it before you rely on it")
+  void untested(String product, Dialect dialect, String lacks);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "It has no index table, so each query of entities reads all entities of its type. A frozen node keeps its row locks, which"
+              + " can stop the store, until the server ends its session")
+  String untestedLacks();
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4507,
+      value =
+          "The column content of table supervised_entry holds only %d bytes, so the database rejects larger states. Enlarge it"
+              + " with: ALTER TABLE supervised_entry ALTER COLUMN content SET DATA TYPE %s")
+  void smallColumn(int bytes, String type);
+
+  @Message(
+      id = 4508,
+      value =
+          "No JDBC driver accepts the URL. Check the URL, and name the driver's jar files with --driver")
+  String noDriver();
+
+  @Message(
+      id = 4509,
+      value =
+          "Cannot connect to the database: %s. Check the URL, the user, the password and the driver's jar files")
+  String notConnected(String reason);
+
+  @Message(id = 4510, value = "These scratch tables could not be removed: %s. Drop them by hand")
+  String scratchTablesLeft(String tables);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7110,
+      value =
+          "This edition of the database cannot build index %s online, so the store's writes wait until it is built."
+              + " Durable calls can fail meanwhile; repeat them afterwards")
+  void offlineBuild(String index);
+}

@@ -1,8 +1,0 @@
-/**
- * Answers queries from a database store: the index table with the terms of each state, and the summaries of passivated entities.
- * {@code IndexTable} is the entry point.
- */
-@NullMarked
-package io.supervised.engine.registry.store.query;
-
-import org.jspecify.annotations.NullMarked;
