@@ -5,12 +5,12 @@ import io.supervised.engine.base.thread.Timeouts;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.history.OperationIds;
-import io.supervised.engine.segment.Activation;
 import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentChildren;
 import io.supervised.engine.segment.SegmentSupervisor;
+import io.supervised.engine.segment.entity.TerminationTable.Step;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,49 +29,25 @@ public record DeferredTermination(
   /** Usually the events are delivered by then, and the reply finds the child gone. */
   private static final long WAIT_FOR_END_MILLIS = 1_000;
 
-  /** Only an activation can announce the end, or tell whether the messages that the entry counts are events. */
   public Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
-    SegmentChildren children = segment.context().children();
-    boolean announces = entry.storedSpec().filter(children::announcesEnd).isPresent();
-    // A start that could not read the record leaves a due time, but no number of messages.
-    boolean mayHaveEvents = announces
-        || entry.work().messages() > 0
-        || (!entry.work().isNone() && children.hasFailedToStart(child));
-    if (!entry.work().inUnit() && !(mayHaveEvents && children.deliversEvents(child))) {
-      return atOnce(announces);
-    } else if (!children.hasJustFailed(child)) {
+    boolean announces =
+        entry.storedSpec().filter(segment.context().children()::announcesEnd).isPresent();
+    Step step = new TerminationTable(segment.context(), child, announces).ofPassivated(entry);
+    if (step == Step.WAKE) {
       var unused = new SegmentPassivation(segment).wake(child);
     }
-    return Optional.of(Reply.POSTPONED.now());
+    return step == Step.AT_ONCE ? atOnce(announces) : Optional.of(Reply.POSTPONED.now());
   }
 
   public Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
-    Activation activation = controller.activation();
-    SegmentChildren children = segment.context().children();
-    boolean announces = children.announcesEnd(controller.spec());
-    if (segment.context().isEntity(controller.spec()) && activation.mayBeInUnit()) {
-      return Optional.of(
-          activation.active().isEmpty() || isCommitting(controller)
-              ? Reply.POSTPONED.now()
-              : commit(controller, activation.lastToken()));
-    } else if (!children.deliversEvents(child) || controller.isGivenUp()) {
-      return atOnce(announces);
-    } else if (activation.active().isEmpty()) {
-      boolean uncounted =
-          segment.context().isEntity(controller.spec()) && children.hasFailedToStart(child);
-      boolean mayHaveEvents = activation.isRunning()
-          ? stopped
-          : announces || uncounted || activation.work().messages() > 0;
-      return mayHaveEvents ? Optional.of(afterNextStart(controller)) : atOnce(announces);
-    } else if (isCommitting(controller)) {
-      return Optional.of(Reply.POSTPONED.now());
-    }
-    Token token = activation.lastToken();
-    if (!announces && children.closeForEvents(child, token)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        announces || children.hasEvents(child) ? commit(controller, token) : Reply.POSTPONED.now());
+    boolean announces = segment.context().children().announcesEnd(controller.spec());
+    return switch (new TerminationTable(segment.context(), child, announces)
+        .ofWanted(controller, stopped)) {
+      case AT_ONCE -> atOnce(announces);
+      case COMMIT -> Optional.of(commit(controller, controller.activation().lastToken()));
+      case AWAIT_START -> Optional.of(afterNextStart(controller));
+      case WAKE, WAIT -> Optional.of(Reply.POSTPONED.now());
+    };
   }
 
   /** A child with a restart limit keeps its backoff, because further starts could use that limit up. */
@@ -106,13 +82,9 @@ public record DeferredTermination(
       return ofWanted(controller);
     }
     return Optional.of(
-        isCommitting(controller)
+        TerminationTable.isCommitting(controller)
             ? Reply.POSTPONED.now()
             : segment.decide(child, name -> name.replyWhenEnding(Reply.ABSENT)));
-  }
-
-  private static boolean isCommitting(ChildController controller) {
-    return !controller.endingBy().equals(DesiredState.NO_OPERATION);
   }
 
   private Optional<CompletionStage<Reply>> atOnce(boolean announces) {
