@@ -3,9 +3,6 @@ package io.supervised.engine.cluster;
 import static io.supervised.engine.cluster.GridViews.topologyOf;
 import static io.supervised.engine.cluster.patch.NewestEntrySegment.bytesOf;
 
-import io.supervised.NotExecutedException;
-import io.supervised.engine.cluster.log.ClusterLog;
-import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.cluster.patch.RemoteReader;
 import io.supervised.engine.core.member.GridView;
@@ -18,7 +15,6 @@ import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.Store;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
-import org.infinispan.CacheStream;
 import org.infinispan.commons.CacheException;
-import org.infinispan.commons.util.IntSets;
 import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.container.impl.InternalDataContainer;
 import org.infinispan.context.Flag;
@@ -41,17 +33,16 @@ import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.ComponentRegistry;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the registry's map on an Infinispan cache. */
+/** Implements the registry's map on an Infinispan cache. {@link BulkAccess} and {@link OwnEntries} have what differs between its modes. */
 public final class CacheMap implements ImportTarget {
 
   private final Cache<String, byte[]> cache;
   private final InternalDataContainer<?, ?> container;
-  private final boolean replicated;
   private final Optional<Store> store;
-  private final Optional<EvictingContainer> evicting;
+  private final OwnEntries own;
   private final DirectWrites direct;
   private final Predicate<String> isRepaired;
-  private final BatchedWrites batched;
+  private final BulkAccess bulk;
   private final RemoteReader remote;
   private final ContainerReplica replica;
 
@@ -69,13 +60,14 @@ public final class CacheMap implements ImportTarget {
       Predicate<String> isRepaired) {
     this.isRepaired = isRepaired;
     this.store = store;
-    this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
     this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
-    this.replicated = replicated;
+    this.own = OwnEntries.of(cache, container);
     this.direct = direct;
     this.replica = new ContainerReplica(cache, store, direct);
-    this.batched = new BatchedWrites(cache.getAdvancedCache());
+    this.bulk = replicated
+        ? new BulkAccess.Replicated(cache, own, new BatchedWrites(cache.getAdvancedCache()))
+        : new BulkAccess.Partitioned(cache, own);
     this.remote = new RemoteReader(
         () -> topologyOf(cache).getTopologyId(),
         Duration.ofMillis(cache.getCacheConfiguration().clustering().remoteTimeout()));
@@ -100,23 +92,19 @@ public final class CacheMap implements ImportTarget {
             : replace(key, null, next));
   }
 
-  /** In a distributed cache, a multi-key write can hold its locks until the remote timeout. */
   @Override
   public boolean writesBatches() {
-    return replicated;
+    return bulk instanceof BulkAccess.Replicated;
   }
 
   @Override
   public Set<String> writeBatch(Map<String, byte[]> entries) {
-    return replicated ? batched.write(entries) : Set.of();
+    return bulk.write(entries);
   }
 
   @Override
   public Set<String> writeStoredBatch(Map<String, byte[]> entries) {
-    return replicated
-        ? new BatchedWrites(cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_STORE))
-            .write(entries)
-        : Set.of();
+    return bulk.writeStored(entries);
   }
 
   @Override
@@ -158,86 +146,31 @@ public final class CacheMap implements ImportTarget {
       // An owner reads its own copy, unless a topology change may have discarded that meanwhile.
       LocalizedCacheTopology before = topologyOf(cache);
       if (before.isConnected() && before.isReadOwner(key)) {
-        byte[] own = getLocal(key);
+        byte[] local = getLocal(key);
         if (before.getTopologyId() == topologyOf(cache).getTopologyId()
             && cache.getStatus().allowInvocations()) {
-          return own;
+          return local;
         }
       }
       return remote.read(() -> cache.getAsync(key));
     } catch (CacheException failed) {
-      throw unreadable(failed);
-    }
-  }
-
-  /** Queries pass the failure of a read on to the application, which must not need to know Infinispan. */
-  private static NotExecutedException unreadable(CacheException failed) {
-    return ClusterLog.LOG.gridUnreadable(String.valueOf(failed.getMessage()), failed);
-  }
-
-  private static void reading(Runnable read) {
-    try {
-      read.run();
-    } catch (CacheException failed) {
-      throw unreadable(failed);
+      throw GridReads.unreadable(failed);
     }
   }
 
   @Override
   public void forEach(BiConsumer<String, byte[]> action) {
-    if (replicated) {
-      reading(() -> cache.forEach(action));
-    } else {
-      reading(() -> read(fromOwners().cacheEntrySet().stream(), action));
-    }
-  }
-
-  private static void read(
-      CacheStream<CacheEntry<String, byte[]>> entries, BiConsumer<String, byte[]> action) {
-    try (entries) {
-      entries.iterator().forEachRemaining(entry -> action.accept(entry.getKey(), entry.getValue()));
-    }
-  }
-
-  /** With a shared store, Infinispan would ask only this node and the store, which is write-only. */
-  private AdvancedCache<String, byte[]> fromOwners() {
-    return cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_LOAD);
+    bulk.forEach(action);
   }
 
   @Override
   public void forEachLocal(BiConsumer<String, byte[]> action) {
-    if (evicts()) {
-      segments()
-          .forEach(segment -> evicting
-              .orElseThrow()
-              .segment(segment)
-              .ifPresent(entries -> entries.forEach(action)));
-    } else {
-      read(
-          cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).cacheEntrySet().stream(),
-          action);
-    }
-    checkRunning();
+    own.forEach(action);
   }
 
   @Override
   public void forEachInHeap(BiConsumer<String, byte[]> action) {
-    if (evicts()) {
-      segments()
-          .forEach(segment -> evicting
-              .orElseThrow()
-              .segment(segment)
-              .ifPresent(entries -> entries.forEachResident(action)));
-    } else {
-      forEachLocal(action);
-    }
-  }
-
-  /** A stopping cache discards its entries, and a partial snapshot must not replace a journal. */
-  private void checkRunning() {
-    if (!cache.getStatus().allowInvocations()) {
-      throw unreadable(new CacheException("the cache has stopped"));
-    }
+    own.forEachInHeap(action);
   }
 
   @Override
@@ -245,13 +178,9 @@ public final class CacheMap implements ImportTarget {
     return cache.getCacheConfiguration().clustering().hash().numSegments();
   }
 
-  private IntStream segments() {
-    return IntStream.range(0, segmentCount());
-  }
-
   @Override
   public boolean evicts() {
-    return evicting.isPresent();
+    return own instanceof OwnEntries.Evicting;
   }
 
   @Override
@@ -264,26 +193,18 @@ public final class CacheMap implements ImportTarget {
   public boolean addLocal(String key, byte[] entry) {
     DistributionInfo owners = topologyOf(cache).getDistribution(key);
     return owners.isWriteOwner()
-        ? evicts() && evicting.orElseThrow().add(owners.segmentId(), key, entry)
+        ? own.add(owners.segmentId(), key, entry)
         : cache.getCacheManager().getMembers().containsAll(owners.writeOwners());
   }
 
   @Override
   public List<SpillMap> adoptLocal(LoadedEntries entries) {
-    EvictingContainer target = evicting.orElseThrow();
-    return segments()
-        .mapToObj(segment -> entries.moveInto(segment, target.segment(segment).orElseThrow()))
-        .flatMap(Optional::stream)
-        .toList();
+    return own.adopt(entries);
   }
 
   @Override
   public List<Map<String, byte[]>> localSnapshot() {
-    List<Map<String, byte[]>> copies = evicting
-        .map(source -> segments().mapToObj(source::snapshot).toList())
-        .orElseGet(ImportTarget.super::localSnapshot);
-    checkRunning();
-    return copies;
+    return own.snapshot();
   }
 
   @Override
@@ -310,44 +231,7 @@ public final class CacheMap implements ImportTarget {
 
   @Override
   public void forEachIn(int segment, BiConsumer<String, byte[]> action) {
-    if (replicated && topologyOf(cache).isSegmentReadOwner(segment)) {
-      readLocal(segment, action);
-    } else {
-      ownCopy(segment)
-          .ifPresentOrElse(
-              entries -> entries.forEach(action), () -> readSegment(fromOwners(), segment, action));
-    }
-  }
-
-  /** Saves a distributed stream. Empty unless this node owned the segment throughout, because a previous owner discards its entries. */
-  private Optional<Map<String, byte[]>> ownCopy(int segment) {
-    LocalizedCacheTopology before = topologyOf(cache);
-    if (!before.isSegmentReadOwner(segment)) {
-      return Optional.empty();
-    }
-    Map<String, byte[]> entries = new HashMap<>();
-    readLocal(segment, entries::put);
-    return before.getTopologyId() == topologyOf(cache).getTopologyId()
-        ? Optional.of(entries)
-        : Optional.empty();
-  }
-
-  /** A stream copies each entry, which would be the largest cost of a query. */
-  private void readLocal(int segment, BiConsumer<String, byte[]> action) {
-    if (evicts()) {
-      readSegment(fromOwners().withFlags(Flag.CACHE_MODE_LOCAL), segment, action);
-    } else {
-      container.forEach(
-          IntSets.immutableSet(segment),
-          entry -> action.accept((String) entry.getKey(), bytesOf(entry.getValue())));
-    }
-    checkRunning();
-  }
-
-  private static void readSegment(
-      AdvancedCache<String, byte[]> source, int segment, BiConsumer<String, byte[]> action) {
-    reading(() -> read(
-        source.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment)), action));
+    bulk.forEachIn(segment, action);
   }
 
   @Override
