@@ -60,7 +60,7 @@ class NodeFeatureTest {
 
     void install(ChildHost children) {
       host = children;
-      host.filters().add(CallFilters.Stage.ADMISSION, (call, next) -> {
+      host.filters().add(CallFilters.Stage.ATTEMPTS, (call, next) -> {
         if (!call.child().part(this).left().tryAcquire()) {
           throw new OverloadedException("no permit");
         }

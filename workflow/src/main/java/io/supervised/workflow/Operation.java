@@ -26,10 +26,16 @@ final class Operation {
   @Nullable
   Boolean cleanUp;
 
-  /** Whether it may have run only because of the exception at which the run got stuck. Corrected code reaches it later or never. */
+  /**
+   * Whether it may have run only because of the exception at which the run got stuck, as a step in {@code finally} does. Corrected code
+   * reaches it later or never, so a replay may pass it by. The names of the fields are a stored format.
+   */
   boolean premature;
 
-  /** Whether it is premature because of a bug outside the clean-ups, so that none before it is missing. */
+  /**
+   * Whether it is {@link #premature}, and the exception came from the main code instead of a clean-up. Every clean-up that was due before it
+   * has then run, so corrected code must not begin another one ahead of it.
+   */
   boolean unwound;
 
   /** Whether {@link Steps#run} has attempted it, so that it has no value for {@link Steps#call}. */

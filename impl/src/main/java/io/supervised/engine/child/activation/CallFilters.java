@@ -17,8 +17,6 @@ public final class CallFilters {
 
   /** The order of the filters, outermost first. Those of one stage run in the order in which they were added. */
   public enum Stage {
-    /** Refuses a call before it has any effect. */
-    ADMISSION,
     /** Locks the child or repeats the call, as units of work do. The later stages see each attempt. */
     ATTEMPTS,
     /** Adds to the result, as watches do. */
