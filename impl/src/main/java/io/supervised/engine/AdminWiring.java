@@ -53,13 +53,14 @@ final class AdminWiring {
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     NodeWiring parts = node.parts();
-    ClusterOperator operator = new ClusterOperator(local, parts.survey, parts.names, parts.lookup);
+    ClusterOperator operator =
+        new ClusterOperator(local, parts.routing.survey, parts.hosting.names, parts.hosting.lookup);
     Supplier<FormatReport> formats =
         () -> FormatReport.of(parts.formats, parts.loop.state().members());
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
         supervisor,
-        parts.directory.passivated(),
+        parts.hosting.directory.passivated(),
         monitor,
         operator::activity,
         events,
@@ -68,14 +69,17 @@ final class AdminWiring {
         formats,
         meters::lastBackup);
     LockTable locks = new LockTable(
-        parts.names.beans(),
-        parts.lookup,
-        parts.directory,
-        parts.specifications.codec(),
-        parts.calls.router());
+        parts.hosting.names.beans(),
+        parts.hosting.lookup,
+        parts.hosting.directory,
+        parts.hosting.specifications.codec(),
+        parts.routing.calls.router());
     JobRoutes jobs = new JobRoutes(operator, parts.formats);
     EntityRoutes entities = new EntityRoutes(
-        parts.directory, supervisor, plan.beans(), configuration.supervisors().keySet());
+        parts.hosting.directory,
+        supervisor,
+        plan.beans(),
+        configuration.supervisors().keySet());
     OperableRoutes operables = new OperableRoutes(supervisor, plan.beans());
     WorkflowGuard workflows = new WorkflowGuard(plan.beans());
     record Details(
@@ -104,7 +108,7 @@ final class AdminWiring {
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",
-        new LossRoute(configuration.cluster(), parts.registry, node::acceptLoss),
+        new LossRoute(configuration.cluster(), parts.hosting.registry, node::acceptLoss),
         "dry-run");
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(parts));
     return routes;

@@ -25,43 +25,44 @@ final class FeatureWiring {
         parts.configuration,
         beans,
         parts.loop::state,
-        parts.stateCodec,
-        parts.segments,
-        parts.registrars,
-        parts.lookup);
+        parts.children.stateCodec,
+        parts.hosting.segments,
+        parts.routing.registrars,
+        parts.hosting.lookup);
 
     ClaimCluster claims = ClusterClaims.install(
         queries,
         beans,
         parts.loop::state,
-        parts.threads,
-        parts.segments,
-        parts.registry,
+        parts.children.threads,
+        parts.hosting.segments,
+        parts.hosting.registry,
         parts.lifecycle,
         claim -> units().hasEnded(claim));
     unitFeature = UnitFeature.install(
-        parts.host,
-        parts.threads,
-        parts.calls.router(),
-        parts.operations,
-        parts.registrars,
+        parts.children.host,
+        parts.children.threads,
+        parts.routing.calls.router(),
+        parts.routing.operations,
+        parts.routing.registrars,
         claims,
-        parts.hazards,
+        parts.plan.hazards(),
         parts.configuration.ownership().available());
-    parts.lifecycle.reportsOne(() -> unitFeature.roles().inDoubt().problem(parts.segments::exists));
+    parts.lifecycle.reportsOne(
+        () -> unitFeature.roles().inDoubt().problem(parts.hosting.segments::exists));
 
     watchFeature = WatchFeature.install(
         parts.name,
-        parts.host,
-        parts.segments,
-        parts.names,
-        parts.routes,
-        parts.calls,
-        parts.callTimer,
+        parts.children.host,
+        parts.hosting.segments,
+        parts.hosting.names,
+        parts.routing.routes,
+        parts.routing.calls,
+        parts.children.callTimer,
         parts.lifecycle,
-        parts.specifications.codec(),
-        parts.threads.callbacks());
-    parts.writeObservers.add(watchFeature.watches());
+        parts.hosting.specifications.codec(),
+        parts.children.threads.callbacks());
+    parts.hosting.writeObservers.add(watchFeature.watches());
   }
 
   NodeUnits units() {

@@ -29,14 +29,18 @@ final class MaintenanceWiring {
    */
   static LocalOperator install(Node node, Supplier<UnitRoles> roles, NodeMeters meters) {
     NodeWiring parts = node.parts();
-    StuckRuns stuckRuns = new StuckRuns(parts.host, parts.names.beans());
+    StuckRuns stuckRuns = new StuckRuns(parts.children.host, parts.hosting.names.beans());
     LocalOperator operator = localOperator(parts, stuckRuns, roles);
     BooleanSupplier leased = () -> WriteRule.mayWrite(parts.loop.stateNow(), HeldSegments.LOCAL);
-    parts.serveAtRegistrars(registrar -> new OperatorEndpoint(
-        registrar, operator, parts.threads.callbacks(), parts.threads.internalCallbacks(), leased));
-    stuckRuns.install(parts.lifecycle, operator, parts.lookup);
+    parts.routing.serveAtRegistrars(registrar -> new OperatorEndpoint(
+        registrar,
+        operator,
+        parts.children.threads.callbacks(),
+        parts.children.threads.internalCallbacks(),
+        leased));
+    stuckRuns.install(parts.lifecycle, operator, parts.hosting.lookup);
 
-    RestorePause pause = parts.segments.pause();
+    RestorePause pause = parts.hosting.segments.pause();
     // A restore overwrites no lock, and holders must be able to renew theirs.
     pause.exempt(child -> child.startsWith(LockTable.PREFIX));
     parts.lifecycle.onJoin(pause::onJoin);
@@ -48,11 +52,11 @@ final class MaintenanceWiring {
     parts.lifecycle.every(FormatRiseLog.INTERVAL, formats::check);
     meters.attach(
         new NodeMeters.Sources(
-            parts.host,
-            parts.calls,
-            parts.registry,
+            parts.children.host,
+            parts.routing.calls,
+            parts.hosting.registry,
             parts.configuration.cluster().store()),
-        parts.segments,
+        parts.hosting.segments,
         parts.lifecycle);
     return operator;
   }
@@ -64,24 +68,24 @@ final class MaintenanceWiring {
         cluster.segments(),
         parts.configuration.calls().maxBytes(),
         parts.loop::stateNow,
-        parts.registry,
-        parts.names,
-        parts.registrars,
-        parts.survey);
+        parts.hosting.registry,
+        parts.hosting.names,
+        parts.routing.registrars,
+        parts.routing.survey);
   }
 
   private static LocalOperator localOperator(
       NodeWiring parts, StuckRuns stuckRuns, Supplier<UnitRoles> roles) {
     int maxBytes = parts.configuration.calls().maxBytes();
     WriteRecorder recorder = new WriteRecorder(
-        parts.registry.committer(), parts.segments, parts.loop::stateNow, maxBytes);
+        parts.hosting.registry.committer(), parts.hosting.segments, parts.loop::stateNow, maxBytes);
     return new LocalOperator(
-        parts.host,
-        parts.threads.callbacks(),
-        parts.segments,
-        parts.calls,
-        parts.stateCodec,
-        parts.names.beans(),
+        parts.children.host,
+        parts.children.threads.callbacks(),
+        parts.hosting.segments,
+        parts.routing.calls,
+        parts.children.stateCodec,
+        parts.hosting.names.beans(),
         parts.lifecycle::problems,
         stuckRuns,
         roles,

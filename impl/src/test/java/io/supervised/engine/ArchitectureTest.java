@@ -182,10 +182,10 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule the_wiring_is_no_service_locator = classes()
       .that()
-      .haveFullyQualifiedName(ENGINE + ".node.NodeWiring")
+      .haveNameMatching(".*\\.engine\\.node\\.\\w+Wiring")
       .should()
       .onlyHaveDependentClassesThat()
-      .haveNameMatching(".*\\.(Node|NodeWiring|FeatureWiring|MaintenanceWiring|AdminWiring)")
+      .haveNameMatching(".*\\.(Node|\\w+Wiring)")
       .because("a class receives the components that it uses, not their owner");
 
   /** Three classes ask for decisions, and the outbox for an exemption. The others describe calls or connect parts. */

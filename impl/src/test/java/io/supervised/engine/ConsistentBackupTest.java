@@ -181,6 +181,7 @@ class ConsistentBackupTest {
       UUID id = UUID.randomUUID();
       String epoch = parts.loop.stateNow().base().toString();
       Function<Step, Status> take = step -> parts
+          .routing
           .survey
           .ask("a", SOON, member -> member.call(operator -> operator.recordWrites(id, epoch, step)))
           .join()
@@ -191,7 +192,7 @@ class ConsistentBackupTest {
 
       assertThat(take.apply(Step.RESUME)).isEqualTo(Status.LATE);
       assertThat(take.apply(Step.END)).isNotEqualTo(Status.LOST);
-      assertThat(parts.registry.committer().observers()).isEmpty();
+      assertThat(parts.hosting.registry.committer().observers()).isEmpty();
       assertThat(take.apply(Step.TAKE)).isEqualTo(Status.LOST);
     }
   }
@@ -217,7 +218,7 @@ class ConsistentBackupTest {
   }
 
   private static ChildRegistry registry(ClusterSupervisor node) {
-    return node.slot.current().orElseThrow().parts().registry;
+    return node.slot.current().orElseThrow().parts().hosting.registry;
   }
 
   /** Returns once the transfers are under way. */

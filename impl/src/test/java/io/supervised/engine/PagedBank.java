@@ -275,7 +275,7 @@ final class PagedBank implements AutoCloseable {
 
   RegistryLookup lookup() {
     return new RegistryLookup(
-        parts().registry, MaintenanceWiring.backups(parts()).names()::homeOf);
+        parts().hosting.registry, MaintenanceWiring.backups(parts()).names()::homeOf);
   }
 
   /** The ledger of the replicated record. */

@@ -44,7 +44,7 @@ record SteppedRestore(ClusterSupervisor node, Path backup, boolean replace) {
           return node.slot.routerFor(registrar);
         },
         SOON,
-        node.slot.current().orElseThrow().parts().segments.threads()::after,
+        node.slot.current().orElseThrow().parts().hosting.segments.threads()::after,
         System::nanoTime);
     BackupContext real =
         MaintenanceWiring.backups(node.slot.current().orElseThrow().parts());

@@ -111,12 +111,13 @@ public final class AppNode {
   /** Drops the passivated children that the database has had for this time, sooner than the node would. */
   private static void evictFromGrid(ClusterSupervisor supervisor, Duration age) {
     DeliveryControl.node(supervisor)
-        .ifPresent(node -> node.parts().segments.maintenance().evictFromGrid(age));
+        .ifPresent(node -> node.parts().hosting.segments.maintenance().evictFromGrid(age));
   }
 
   /** The number of passivated children that the data grid has evicted from the heap, but still holds. */
   private static long passivatedInGrid(ClusterSupervisor supervisor) {
-    ChildRegistry registry = DeliveryControl.node(supervisor).orElseThrow().parts().registry;
+    ChildRegistry registry =
+        DeliveryControl.node(supervisor).orElseThrow().parts().hosting.registry;
     return registry.listings().forEachResident((key, entry) -> {});
   }
 }

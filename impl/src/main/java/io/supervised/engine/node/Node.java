@@ -80,7 +80,7 @@ public final class Node {
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
     parts.lifecycle.onStop(Stage.TIMERS, progress::close);
     parts.lifecycle.everyWhile(
-        () -> parts.loop.state().leads() && parts.placement.hasGroups(),
+        () -> parts.loop.state().leads() && parts.hosting.placement.hasGroups(),
         PLACEMENT_GROUP_INTERVAL,
         this::pollPlacementGroups);
   }
@@ -116,57 +116,62 @@ public final class Node {
   }
 
   public Directory directory() {
-    return parts.directory;
+    return parts.hosting.directory;
   }
 
   /** Fires a cluster-wide event as the given child, or else as the one whose code runs on this thread, if any. */
   public void broadcast(Object event, Set<String> tags, @Nullable ChildContext sender) {
-    LiveChild running = parts.currentChild.get().orElse(null);
+    LiveChild running = parts.hosting.currentChild.get().orElse(null);
     LiveChild child = sender == null ? running : (LiveChild) sender;
     if (child == null || child.bean().entity().isEmpty()) {
-      parts.calls.router().sender().checkEffect(() -> "a cluster-wide event that no entity fires");
+      parts
+          .routing
+          .calls
+          .router()
+          .sender()
+          .checkEffect(() -> "a cluster-wide event that no entity fires");
     }
-    parts.broadcaster.fire(
+    parts.routing.broadcaster.fire(
         event, tags, child == null ? null : child.heldEvents(), child == running);
   }
 
   public ChildHost host() {
-    return parts.host;
+    return parts.children.host;
   }
 
   public SegmentHost segments() {
-    return parts.segments;
+    return parts.hosting.segments;
   }
 
   public Codec stateCodec() {
-    return parts.stateCodec;
+    return parts.children.stateCodec;
   }
 
   public Broadcaster broadcaster() {
-    return parts.broadcaster;
+    return parts.routing.broadcaster;
   }
 
   public PlacementExplainer explainer() {
-    return parts.explainer;
+    return parts.hosting.explainer;
   }
 
   public RebalancePlanner planner() {
-    return parts.planner;
+    return parts.hosting.planner;
   }
 
   public NodeDrain drain() {
-    return parts.drain;
+    return parts.hosting.drain;
   }
 
   public NodeMonitor monitor() {
-    return parts.monitor;
+    return parts.members.monitor;
   }
 
   /** Returns a reader of one entity type, with the given deadline or else the configured one. */
   public EntityReader entities(String type, Optional<Duration> deadline) {
     return new EntityReader(
         parts.loop,
-        parts.registry,
+        parts.hosting.registry,
         type,
         deadline.orElse(parts.configuration.calls().deadline()));
   }
@@ -174,10 +179,14 @@ public final class Node {
   /** Returns the activation whose code runs on this thread. */
   public Optional<ChildActivation> currentActivation() {
     return parts
+        .hosting
         .currentChild
         .get()
         .map(child -> new CurrentActivation(
-            child, parts.lookup, parts.formats, parts.configuration.calls().propagation()));
+            child,
+            parts.hosting.lookup,
+            parts.formats,
+            parts.configuration.calls().propagation()));
   }
 
   public NodeProbe probe() {
@@ -190,7 +199,7 @@ public final class Node {
 
   /** Starts rebalancing immediately, also to nodes that have just joined, and returns the planned moves. */
   public List<PlannedMove> rebalance() {
-    List<PlannedMove> plan = parts.planner.plan();
+    List<PlannedMove> plan = parts.hosting.planner.plan();
     parts.loop.post(new Rebalance());
     return plan;
   }
@@ -208,9 +217,9 @@ public final class Node {
   /** Returns the operations on children, with the given deadline or else the configured one. */
   public ChildOperations operations(
       Function<ChildSpec<?>, Child<?>> children, Optional<Duration> deadline) {
-    RegistrarClient registrars = parts.registrars;
+    RegistrarClient registrars = parts.routing.registrars;
     return new ChildOperations(
-        parts.operations, deadline.map(registrars::within).orElse(registrars), children);
+        parts.routing.operations, deadline.map(registrars::within).orElse(registrars), children);
   }
 
   /**
@@ -219,8 +228,8 @@ public final class Node {
    * @throws io.supervised.NoSuchChildException if the child belongs to an unknown node
    */
   public CallRouter calls(String child) {
-    parts.membership.check(child);
-    return parts.calls.router();
+    parts.hosting.membership.check(child);
+    return parts.routing.calls.router();
   }
 
   /** Joins the cluster. If this throws, the caller must call {@link #abortJoin}. */
@@ -238,14 +247,14 @@ public final class Node {
         new JoinSequence(parts.name, parts.configuration, parts.loop, parts.connections.cluster());
     progress.begin("checking that the nodes share their databases");
     joining.proveDatabases(parts.connections.proof());
-    Optional<RestartMarks> marks = parts.registryStartup.restore();
-    parts.loop.start(parts.effects, this::onState, "supervised-" + parts.name + "-loop");
+    Optional<RestartMarks> marks = parts.members.registryStartup.restore();
+    parts.loop.start(parts.members.effects, this::onState, "supervised-" + parts.name + "-loop");
     leaseTimer.withFixedDelay(
         parts.configuration.ownership().lease().dividedBy(TICKS_PER_LEASE), this::tick);
     parts.connections.network().open();
     parts.tieBreaker.startChecks();
     progress.begin("waiting to become a member");
-    joining.await(parts.effects.membership().joined);
+    joining.await(parts.members.effects.membership().joined);
     progress.begin("checking that the members share its databases and its data grid");
     joining.proveDatabasesToMembers(parts.connections.proof());
     joining.awaitMembersInGrid();
@@ -254,13 +263,14 @@ public final class Node {
 
   private void startServing(Optional<RestartMarks> marks) {
     try {
-      parts.registryStartup.open(marks);
+      parts.members.registryStartup.open(marks);
       progress.begin("waiting for the routing table");
       awaitPlacement();
       progress.close();
       started = true;
       parts.lifecycle.start();
-      parts.clusterEvents.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
+      parts.children.clusterEvents.begin(
+          parts.plan.listener(), parts.hosting.registry, parts.hosting.directory.localNode());
     } catch (StartupException explained) {
       throw explained;
     } catch (RuntimeException failed) {
@@ -270,7 +280,7 @@ public final class Node {
   }
 
   private void onState(State state) {
-    parts.observers.forEach(observer -> observer.accept(state));
+    parts.members.observers.forEach(observer -> observer.accept(state));
     // The children of a dead member fail over before the next epoch removes it.
     if (!state.peers().dead().isEmpty()) {
       state.members().stream()
@@ -287,7 +297,7 @@ public final class Node {
     }
     routes = state.routes();
     // without a history too, departures must be tracked to distinguish a shutdown from a failure
-    parts.historySync.ifPresentOrElse(
+    parts.routing.historySync.ifPresentOrElse(
         historySync -> historySync.onState(state),
         () -> parts.connections.departures().pollNewlyLeaving(state));
   }
@@ -295,11 +305,12 @@ public final class Node {
   /** Waits for the placement and the routing table, so that they are known before the first query. */
   private void awaitPlacement() {
     parts
+        .hosting
         .registry
         .read(RegistryKey.GROUPS, Consistency.AVAILABLE)
         .ifPresent(this::updatePlacementGroups);
     Waits.untilInterrupted(() -> parts.loop.await(
-        state -> parts.placement.isNewest(state.placement())
+        state -> parts.hosting.placement.isNewest(state.placement())
             && state.routes().isPublished()
             && !state.awaitsVerification(),
         parts.configuration.ownership().lease()));
@@ -311,21 +322,23 @@ public final class Node {
    * change the routes, upon which the other members poll.
    */
   private void pollPlacementGroups() {
-    parts.segments.poll(RegistryKey.GROUPS, this::updatePlacementGroups);
+    parts.hosting.segments.poll(RegistryKey.GROUPS, this::updatePlacementGroups);
   }
 
   private void updatePlacementGroups(ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Groups groups) {
-      parts.placement.groups(groups.constraints());
+      parts.hosting.placement.groups(groups.constraints());
     }
   }
 
   private void tick() {
     parts
+        .members
         .monitor
         .pauses
         .tick()
-        .ifPresent(pause -> parts.historySync.ifPresent(historySync -> historySync.paused(pause)));
+        .ifPresent(
+            pause -> parts.routing.historySync.ifPresent(historySync -> historySync.paused(pause)));
     parts.connections.network().setSearching(!parts.loop.state().hasQuorum());
     if (Protocol.isTickDue(parts.loop.stateNow())) {
       parts.loop.post(new Tick());
@@ -334,16 +347,17 @@ public final class Node {
 
   /** Stops the children, releases their segments, leaves the membership, and then closes the remaining resources. */
   public void leave() {
-    ClusterNode self = parts.directory.localNode();
+    ClusterNode self = parts.hosting.directory.localNode();
     LeaveSequence leaving = leaveSequence();
     console.restore();
-    parts.host.beginShutdown();
+    parts.children.host.beginShutdown();
     long began = System.nanoTime();
     leaving.handOff();
     leaving.awaitObservers();
     leaving.stopInOrder(parts.plan.beans(), Duration.ofNanos(System.nanoTime() - began));
     leaving.stopChildren();
-    parts.broadcaster.flush(); // the members acknowledge the end of the calls after these events
+    parts.routing.broadcaster
+        .flush(); // the members acknowledge the end of the calls after these events
     leaving.endCalls();
     leaving.depart();
     parts.lifecycle.stop();
@@ -354,7 +368,7 @@ public final class Node {
   /** Cleans up after a failed join. */
   public void abortJoin() {
     if (parts.loop.hasStarted()) {
-      parts.host.beginShutdown();
+      parts.children.host.beginShutdown();
       LeaveSequence leaving = leaveSequence();
       leaving.stopChildren();
       leaving.depart();
@@ -365,7 +379,7 @@ public final class Node {
   /** Ends the node like a killed process, for a test, and then stops its children. */
   public void crash() {
     parts.faults.appearDead();
-    parts.segments.onLeaseExpiring();
+    parts.hosting.segments.onLeaseExpiring();
     leaveSequence().stopChildren();
     parts.lifecycle.stop();
   }
@@ -375,9 +389,9 @@ public final class Node {
         parts.name,
         parts.configuration,
         parts.loop,
-        parts.drain,
-        parts.segments,
-        parts.host,
-        parts.calls);
+        parts.hosting.drain,
+        parts.hosting.segments,
+        parts.children.host,
+        parts.routing.calls);
   }
 }

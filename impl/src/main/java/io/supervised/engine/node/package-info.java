@@ -3,9 +3,11 @@
  * the protocol.
  *
  * <p>{@code Node} is one incarnation. {@code Connections} opens its ports, and {@code NodeWiring} creates its
- * components and registers their periodic tasks, problems and shutdown with the {@code Lifecycle}. {@code Node.join}
- * lists the steps of the start, which {@code JoinSequence} and {@code RegistryStartup} perform; {@code LeaveSequence}
- * performs those of a graceful shutdown. At run time, the {@code EventLoop} passes each input to the core, and
+ * components, area by area: {@code ProtocolWiring}, {@code ChildWiring}, {@code SegmentWiring}, {@code CallWiring} and
+ * {@code MembershipWiring}. Each registers its periodic tasks, problems and shutdown with the {@code NodeLifecycle}.
+ *
+ * <p>{@code Node.join} lists the steps of the start, which {@code JoinSequence} and {@code RegistryStartup} perform;
+ * {@code LeaveSequence} performs those of a graceful shutdown. At run time, the {@code EventLoop} passes each input to the core, and
  * {@code EffectPerformer} performs the resulting effects.
  *
  * <p>The subpackages hold the settings ({@code options}), the event loop ({@code loop}), periodic tasks

@@ -32,7 +32,7 @@ public final class NodePartition {
   /** See {@link GridPartitions#freezeTopology}. Returns the node's registry. */
   public static ChildRegistry freezeTopology(Node node) {
     GridPartitions.freezeTopology(node.parts.connections.cluster());
-    return node.parts.registry;
+    return node.parts.hosting.registry;
   }
 
   /** See {@link GridPartitions#pause}. */

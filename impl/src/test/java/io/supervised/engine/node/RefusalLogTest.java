@@ -21,7 +21,8 @@ class RefusalLogTest {
 
       synchronized (parts.loop) {
         Stream.of("the lease differs", "the lease differs", "the name is taken")
-            .forEach(reason -> parts.effects.membership().perform(new Effect.Refused(reason)));
+            .forEach(
+                reason -> parts.members.effects.membership().perform(new Effect.Refused(reason)));
       }
 
       assertThat(log.with("SUPV00009")).hasSize(2);

@@ -16,8 +16,12 @@ public final class RegistryInspector {
   /** Returns the names for which the node has an entry or a state. */
   public static Set<String> names(Node node) {
     Set<String> names = new TreeSet<>();
-    node.parts.registry.listings().forEach((key, entry) -> names.add(RegistryKey.name(key)));
-    node.parts.registry.listings().states().keySet().stream()
+    node.parts
+        .hosting
+        .registry
+        .listings()
+        .forEach((key, entry) -> names.add(RegistryKey.name(key)));
+    node.parts.hosting.registry.listings().states().keySet().stream()
         .filter(key -> !TombstoneHorizon.isKey(key))
         .forEach(key -> names.add(RegistryKey.name(RegistryKey.childOf(key))));
     return names;
@@ -25,21 +29,23 @@ public final class RegistryInspector {
 
   /** Whether exactly these children have left both the data grid's heap and the segments of a node that holds them all. */
   public static boolean areEvicted(Node node, List<String> children) {
-    return node.parts.registry.listings().forEachResident((key, entry) -> {}) == children.size()
+    return node.parts.hosting.registry.listings().forEachResident((key, entry) -> {})
+            == children.size()
         && children.stream().allMatch(child -> isUnresolved(node, child));
   }
 
   public static ChildRegistry registry(Node node) {
-    return node.parts.registry;
+    return node.parts.hosting.registry;
   }
 
   public static void evictFromGrid(Node node) {
-    node.parts.segments.maintenance().evictFromGrid(Duration.ZERO);
+    node.parts.hosting.segments.maintenance().evictFromGrid(Duration.ZERO);
   }
 
   /** Whether the node holds the segment of a name, and would have to look the name up. */
   public static boolean isUnresolved(Node node, String child) {
     return node.parts
+        .hosting
         .segments
         .openFor(child)
         .filter(segment -> segment.evicted().isUnresolved(child))

@@ -96,7 +96,7 @@ public final class Server {
     return CompletableFuture.runAsync(
         () -> {
           faults().appearDead();
-          node().parts().calls.close(); // or its children would wait for their deadlines
+          node().parts().routing.calls.close(); // or its children would wait for their deadlines
           node()
               .parts()
               .configuration

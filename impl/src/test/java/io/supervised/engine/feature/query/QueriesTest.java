@@ -212,12 +212,12 @@ class QueriesTest {
       String latch = UUID.randomUUID().toString();
       items.child("x").cast(item -> item.block(latch));
       await().atMost(SOON).until(() -> BLOCKED.containsKey(latch));
-      LiveChild blocked = parts.host.find("item/x").orElseThrow();
+      LiveChild blocked = parts.children.host.find("item/x").orElseThrow();
       CompletableFuture<Void> restarted = CompletableFuture.runAsync(
           () -> node.restartChild("item/x"), task -> new Thread(task).start());
       try {
         await().atMost(SOON).until(() -> !blocked.isRunning());
-        parts.segments.close(parts.segments.homeOf("item/x"));
+        parts.hosting.segments.close(parts.hosting.segments.homeOf("item/x"));
 
         assertThat(items.query().ids()).containsExactly("x");
         assertThat(blocked.mustStay(Duration.ZERO, Duration.ZERO))

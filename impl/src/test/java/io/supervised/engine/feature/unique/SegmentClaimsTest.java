@@ -43,19 +43,20 @@ class SegmentClaimsTest {
       ClaimCluster claims = requests.claims();
 
       claims.release(0, take(claims, 0, "item/alone"));
-      await().atMost(SOON).until(() -> stored(parts.registry).isEmpty());
+      await().atMost(SOON).until(() -> stored(parts.hosting.registry).isEmpty());
 
       Semaphore released = new Semaphore(0); // in place of the timer
-      parts.segments.addPart(
+      parts.hosting.segments.addPart(
           SegmentPart.Claims.class,
-          segment -> new SegmentClaims(segment, parts.registry, number -> released.release()));
+          segment ->
+              new SegmentClaims(segment, parts.hosting.registry, number -> released.release()));
       List<Claim> first = take(claims, 1, "item/first");
       assertThat(claims.releaseIfEnded(first.get(0))).succeedsWithin(SOON);
       assertThat(released.availablePermits()).isOne();
-      assertThat(stored(parts.registry)).isEqualTo(first);
+      assertThat(stored(parts.hosting.registry)).isEqualTo(first);
 
       List<Claim> rival = take(claims, 1, "item/rival");
-      assertThat(stored(parts.registry)).isEqualTo(rival);
+      assertThat(stored(parts.hosting.registry)).isEqualTo(rival);
     }
   }
 

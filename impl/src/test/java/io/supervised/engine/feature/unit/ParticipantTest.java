@@ -75,7 +75,8 @@ class ParticipantTest {
     return await()
         .atMost(SOON)
         .until(
-            () -> node.host
+            () -> node.children
+                .host
                 .activationOf(entity)
                 .filter(child ->
                     child.isRunning() && child.keeper().unitLock().isInherited() == inherited)

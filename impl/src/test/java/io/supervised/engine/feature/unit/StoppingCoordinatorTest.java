@@ -108,6 +108,7 @@ class StoppingCoordinatorTest {
     LiveChild coordinator = DeliveryControl.node(node)
         .orElseThrow()
         .parts()
+        .children
         .host
         .find("item/coordinator")
         .orElseThrow();

@@ -92,7 +92,7 @@ class DatabaseFailoverTest {
     NodeWiring parts = DeliveryControl.node(node).orElseThrow().parts();
     List<String> names = IntStream.iterate(0, number -> number + 1)
         .mapToObj(number -> "c-" + number)
-        .filter(name -> parts.segments.homeOf(name) == 0)
+        .filter(name -> parts.hosting.segments.homeOf(name) == 0)
         .limit(3)
         .toList();
     add(node, names.get(0), 1);
@@ -101,12 +101,16 @@ class DatabaseFailoverTest {
       add(node, name, 1);
       node.terminateChild(name);
     }
-    Version last =
-        parts.registry.read(names.get(2), Consistency.IN_SYNC).orElseThrow().decided();
-    String horizon =
-        TombstoneHorizon.stateKey(TombstoneHorizon.RESIDENT_NAME, 0, parts.segments::homeOf);
-    parts.registry.put(horizon, new TombstoneHorizon(last).entry(last));
-    await().atMost(SOON).until(() -> parts.registry.mayContain(horizon));
+    Version last = parts
+        .hosting
+        .registry
+        .read(names.get(2), Consistency.IN_SYNC)
+        .orElseThrow()
+        .decided();
+    String horizon = TombstoneHorizon.stateKey(
+        TombstoneHorizon.RESIDENT_NAME, 0, parts.hosting.segments::homeOf);
+    parts.hosting.registry.put(horizon, new TombstoneHorizon(last).entry(last));
+    await().atMost(SOON).until(() -> parts.hosting.registry.mayContain(horizon));
 
     copy.promote();
     await().atMost(SOON).until(() -> !log.with("SUPV04601:").isEmpty());

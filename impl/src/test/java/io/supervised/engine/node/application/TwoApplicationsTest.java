@@ -92,7 +92,7 @@ class TwoApplicationsTest {
   private List<String> problemsOfRun(String application, Path folder) {
     Store store = Store.in(folder, unnamed.name(), unnamed.segments(), false, Clock.systemUTC());
     try (ClusterSupervisor node = start(application, unnamed.with(store))) {
-      ChildRegistry registry = DeliveryControl.node(node).orElseThrow().parts().registry;
+      ChildRegistry registry = DeliveryControl.node(node).orElseThrow().parts().hosting.registry;
       await()
           .atMost(TestTimeouts.SOON)
           .until(() -> registry

@@ -29,7 +29,7 @@ class RegistrarClientTest {
       ClusterSupervisor caller = nodes.start("caller");
       assertThat(askHolder(caller)).succeedsWithin(SOON);
       CompletableFuture<Void> release = new CompletableFuture<>();
-      parts(holder).segments.threads().execute(release::join);
+      parts(holder).hosting.segments.threads().execute(release::join);
       try {
         CompletableFuture<Reply> reply = askHolder(caller);
 
@@ -47,6 +47,7 @@ class RegistrarClientTest {
 
   private static CompletableFuture<Reply> askHolder(ClusterSupervisor caller) {
     return parts(caller)
+        .routing
         .registrars
         .within(Duration.ofHours(1))
         .send("The probe", RegistrarNames.at("holder"), Registrar::ready);

@@ -88,7 +88,7 @@ class FailedReadTest {
     parts = DeliveryControl.node(node).orElseThrow().parts();
     items.get("payer").pay("x");
     await().atMost(SOON).until(() -> items.get("x").add(0) == 1);
-    await().atMost(SOON).until(() -> !parts.host.hasActivation(any -> true));
+    await().atMost(SOON).until(() -> !parts.children.host.hasActivation(any -> true));
   }
 
   @AfterEach
@@ -119,8 +119,9 @@ class FailedReadTest {
         .atMost(SOON)
         .until(
             () -> {
-              var unused = parts.segments.change("item/x", segment -> segment.wake("item/x"));
-              return parts.registry.read("item/x", Consistency.CACHED).orElse(null);
+              var unused =
+                  parts.hosting.segments.change("item/x", segment -> segment.wake("item/x"));
+              return parts.hosting.registry.read("item/x", Consistency.CACHED).orElse(null);
             },
             entry -> entry != null && !entry.work().isNone());
 
@@ -133,10 +134,10 @@ class FailedReadTest {
   }
 
   private boolean entryIs(Predicate<ChildEntry> condition) {
-    return parts.segments.entry("item/x").filter(condition).isPresent();
+    return parts.hosting.segments.entry("item/x").filter(condition).isPresent();
   }
 
   private Snapshot record() {
-    return parts.lookup.state("item/x").orElseThrow().state();
+    return parts.hosting.lookup.state("item/x").orElseThrow().state();
   }
 }

@@ -24,10 +24,15 @@ class HostedSegmentTest {
       ClusterSupervisor leaving = nodes.start("leaving");
       ClusterSupervisor staying = nodes.start("staying");
       List<SegmentSupervisor> seen = new CopyOnWriteArrayList<>();
-      DeliveryControl.node(staying).orElseThrow().parts().segments.setPassivation(segment -> {
-        seen.add(segment.supervisor());
-        return new IgnoringListener();
-      });
+      DeliveryControl.node(staying)
+          .orElseThrow()
+          .parts()
+          .hosting
+          .segments
+          .setPassivation(segment -> {
+            seen.add(segment.supervisor());
+            return new IgnoringListener();
+          });
 
       leaving.close();
 
