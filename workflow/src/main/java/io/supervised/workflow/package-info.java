@@ -1,6 +1,6 @@
 /**
  * Durable workflows. Extend {@link io.supervised.workflow.Workflow}, and start its runs with
- * {@link io.supervised.workflow.Workflows}. This library uses only the public API of Supervised.
+ * {@link io.supervised.workflow.Workflows}.
  */
 @NullMarked
 package io.supervised.workflow;

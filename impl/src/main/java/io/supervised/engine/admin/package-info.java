@@ -16,6 +16,16 @@
  *   <li>The node's callback threads execute the requests of other nodes in {@code LocalOperator}, even if this node has no endpoint.
  *   <li>The node's {@code events} thread runs {@code EventRecorder}.
  * </ul>
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Pause of a job: {@code admin.JobRoutes}, {@code operator.JobOperations}, {@code registrar.JobPauseChange},
+ *       {@code bean.JobPause}.
+ *   <li>Backup (docs/internals/design/storage.md#backups): {@code backup.ClusterBackup}, {@code backup.ClusterCut},
+ *       {@code operator.WriteRecorder}, {@code backup.ChildExporter}, {@code backup.RestoreRun},
+ *       {@code backup.ClusterPause}, {@code hosting.RestorePause}, {@code registrar.SegmentRestore}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.admin;

@@ -14,6 +14,14 @@
  * </ul>
  *
  * <p>The code runs on the threads of its callers.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Fork-join pools: a task inherits no user or unit: {@code thread.TaskLocal}, {@code thread.Waits},
+ *       {@code thread.QueuedStages}.
+ *   <li>A new format: {@code format.FormatGate}, {@code member.FormatLevels}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.base;

@@ -13,6 +13,19 @@
  * {@code sender} thread takes over while the peer lags. Frames arrive on a thread of the data grid, which must not
  * block, so the child's thread decodes the arguments. The waiting caller, or a {@code callback} thread for an
  * asynchronous call, decodes the result. Deadlines, retries and deadlock probes run on the node's scheduler.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Overload and load shedding (docs/internals/design/calls.md#overload): {@code admission.CallKind},
+ *       {@code admission.Admission}, {@code admission.FlowLimit}, {@code admission.Ticket},
+ *       {@code admission.ServiceTimes}.
+ *   <li>Outcomes, and the refusal of a nested call: {@code call.CallOutcomes}, {@code commit.Refusals}.
+ *   <li>Call context: {@code call.ContextPropagation}, {@code context.CallContexts}.
+ *   <li>Deadlocks and cycles: {@code mailbox.CallChains}, {@code call.DeadlockDetector}.
+ *   <li>Cluster-wide events (docs/internals/design/deliveries.md#cluster-wide-events):
+ *       {@code cdi.broadcast.ApplicationEvents}, {@code commit.HeldEvents}, {@code broadcast.Broadcaster}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.call;

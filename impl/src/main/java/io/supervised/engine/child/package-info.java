@@ -18,6 +18,18 @@
  * {@code worker} thread, and a work loop has its own {@code run} thread. A mailbox has no thread: it borrows a
  * {@code call} thread while it has work, or the thread of a local caller if the child is idle. A timer's thread only
  * enqueues the work. If the server provides a managed executor, the application's code runs on that instead.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>The end of background work (docs/reference/background-work.md): {@code child.WorkEnd},
+ *       {@code activation.ActivationEnd}, {@code activation.LimitedRun}, {@code activation.LoopCheckpoints}.
+ *   <li>Threads of background work, {@code maxConcurrent}: {@code executor.ChildThreads},
+ *       {@code executor.BackgroundSlots}.
+ *   <li>Durable events (docs/internals/design/deliveries.md#durable-events): {@code cdi.broadcast.DurableEvents},
+ *       {@code delivery.ChildLedger}, {@code delivery.ChildEvents}, {@code delivery.OutboxRelay},
+ *       {@code delivery.ObserverTurns}, {@code entity.DeferredTermination}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.child;

@@ -19,6 +19,15 @@
  *
  * <p>Listeners, received frames and completed writes run on the threads of the two libraries, and must not block. The only thread of this package
  * is {@code supervised-<node>-connect}, which ends when the data grid has connected.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Partition healing (docs/internals/design/membership.md#the-return-of-an-evicted-node):
+ *       {@code patch.SplitDetector}, {@code replica.RejoinRule}, {@code patch.MergeStrategy},
+ *       {@code cluster.DisplacedCopy}, {@code cluster.MergeRepair}, {@code cluster.NewestWinsMergePolicy},
+ *       {@code recovery.DiscardedStateDetector}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.cluster;

@@ -10,6 +10,14 @@
  *
  * <p>This area has no threads. A codec is thread-safe and runs on its caller's thread. It may run the application's constructors
  * and serialization methods, which can block.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Values of a call: {@code codec.Codec}, {@code mapping.CallValues}.
+ *   <li>Local copies of arguments and results: {@code codec.Codec}, {@code codec.ImmutabilityCheck},
+ *       {@code codec.FieldFormat}, {@code tagged.FlatCollection}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.codec;

@@ -15,6 +15,12 @@
  *
  * <p>In a node, {@code node.EventLoop} applies the inputs one at a time on the {@code loop} thread, and has their effects performed.
  * The {@code lease} thread supplies the ticks. Any other thread may read the latest {@code State} without a lock.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Lease expiry: {@code core.LeaseKeeper}, {@code loop.LeaseGate}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.core;

@@ -5,6 +5,25 @@
  *
  * <p>Their code runs on the threads of the calls and segments that it serves. Only watches have a thread,
  * {@code watch}.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Queries (docs/internals/design/queries.md#queries): {@code query.Query}, {@code query.QueryRunner},
+ *       {@code index.IndexKeys}, {@code query.EntityScan}, {@code query.IndexTable}, {@code query.IndexWriter},
+ *       {@code query.IndexAudit}.
+ *   <li>{@code await} and {@code watch} (docs/internals/design/queries.md#watches): {@code watch.Watch},
+ *       {@code watch.SharedReads}, {@code watch.VersionFilter}, {@code watch.SharedWaits},
+ *       {@code watch.WatchedChildren}, {@code watch.VersionReader}.
+ *   <li>Unique values (docs/internals/design/entities.md#unique-values): {@code state.UniqueKeys},
+ *       {@code unique.ClaimingCall}, {@code unique.UniqueValues}, {@code unique.ValueCheck},
+ *       {@code unique.ClusterClaims}, {@code unique.SegmentClaims}, {@code unique.DuplicateSearch}.
+ *   <li>Units of work (docs/internals/design/entities.md#units-of-work): {@code unit.UnitProtocol},
+ *       {@code unit.UnitRoles}, {@code unit.Coordinator}, {@code unit.Retries}, {@code unit.UnitScope},
+ *       {@code unit.JoiningFilter}, {@code unit.Participant}, {@code mailbox.Reservation}, {@code commit.UnitLock},
+ *       {@code unit.Decisions}, {@code unit.ChildUnits}, {@code unit.BeanUnit}, {@code unit.OptimisticReads},
+ *       {@code unit.CostlyLookups}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.feature;

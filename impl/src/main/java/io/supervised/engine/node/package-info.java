@@ -26,6 +26,15 @@
  *   <li>{@code calls} retries and expires calls, in order, and may block on the network.
  *   <li>{@code events} notifies observers, and {@code tie-breaker} queries the tie-breaker.
  * </ul>
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Full restart (docs/internals/design/storage.md#a-full-restart): {@code node.RegistryStartup},
+ *       {@code recovery.StoreRecovery}, {@code replica.ImportTurns}, {@code replica.StoreComparison},
+ *       {@code recovery.StoreImport}, {@code recovery.DirectImport}.
+ *   <li>The supervisor's events: {@code event.EventDispatcher}, {@code cdi.EventPublisher}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.node;

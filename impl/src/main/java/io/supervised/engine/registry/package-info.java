@@ -19,6 +19,19 @@
  *       changes. Each database operation runs on a thread with the suffix {@code -jdbc}, which is abandoned if it hangs.
  *   <li>{@code replica-requests} threads answer other nodes, and {@code reload} reads lost segments from a database.
  * </ul>
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>Direct writes (docs/internals/design/storage.md#direct-writes): {@code registry.Committer},
+ *       {@code replica.DirectWrites}, {@code wire.SendQueue}, {@code patch.DirectDelivery},
+ *       {@code patch.NewestEntrySegment}.
+ *   <li>Purge of tombstones: {@code registry.TombstoneHorizon}, {@code registry.EntryPurger}.
+ *   <li>Children in the database alone (docs/internals/design/storage.md#the-archive): {@code registry.EntryArchive},
+ *       {@code registry.ArchiveReader}, {@code registry.Archiver}, {@code table.TableArchive}.
+ *   <li>Partitioned state, eviction: {@code replica.ReplicaRound}, {@code patch.EvictingContainer},
+ *       {@code passivation.PassivatedIndex}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.registry;

@@ -20,6 +20,26 @@
  * <p>All supervisors of a node run on the thread {@code segments}, which never blocks. The thread {@code reader} loads
  * segments from the registry, and {@code poller} makes periodic reads. Lookups of single names and replies to commands
  * run on the node's pool for blocking tasks. See {@code SegmentThreads}.
+ *
+ * <p>To follow a behaviour, read these classes in order:
+ *
+ * <ul>
+ *   <li>The move of a child: {@code command.ChildMove}, {@code segment.ChildController}.
+ *   <li>Node labels of a bean: {@code placement.FitLabels}, {@code placement.DeclaredPlacement},
+ *       {@code command.LabelledChildMover}.
+ *   <li>Two releases (docs/internals/design/supervision.md#two-releases): {@code state.Rollout},
+ *       {@code command.ClusterRollout}, {@code placement.ReleaseVisit}, {@code command.RolloutEnd}.
+ *   <li>Passivation: {@code passivation.OnDemandChildren}, {@code passivation.UnusedChildren},
+ *       {@code entity.SegmentPassivation}.
+ *   <li>Memory pressure: {@code memory.MemoryGuard}, {@code memory.HeapPools}, {@code memory.ActivationBudget},
+ *       {@code executor.StartQueue}, {@code passivation.WakeLimit}.
+ *   <li>The life of an entity (docs/internals/design/entities.md#the-life-of-an-entity): {@code segment.Existence},
+ *       {@code commit.Creation}, {@code entity.EntityLife}, {@code entity.EntityExpiry}, {@code entity.StoredEntities},
+ *       {@code entity.DeferredTermination}.
+ *   <li>{@code read} (docs/internals/design/queries.md#reads): {@code engine.ScopedEntities},
+ *       {@code hosting.SegmentHost}, {@code registrar.SegmentRegistrar}, {@code hosting.ReplicatingStateWriter},
+ *       {@code state.StateView}.
+ * </ul>
  */
 @NullMarked
 package io.supervised.engine.segment;
