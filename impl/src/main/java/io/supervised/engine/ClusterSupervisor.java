@@ -66,8 +66,6 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private static final Duration PROBE_WAIT = Duration.ofMillis(200);
 
-  private boolean withFeatures = true;
-
   private final NodePlan plan;
   private final RecentEvents events = new RecentEvents(Clock.systemUTC());
   private final NodeMeters meters = new NodeMeters();
@@ -142,11 +140,6 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     return plan.configuration().supervisors().getOrDefault(supervisor, Optional.empty());
   }
 
-  /** Lets a test show that the kernel runs without queries, units of work and watches. To be called before the start. */
-  public synchronized void omitFeatures() {
-    withFeatures = false;
-  }
-
   Set<String> supervisors() {
     return plan.configuration().supervisors().keySet();
   }
@@ -212,9 +205,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private JoinedNode join(Optional<ReloadingContext> adminTls, long startNanos) {
     Node joining = Node.connect(plan);
-    if (withFeatures) {
-      slot.setFeatures(new FeatureWiring(joining));
-    }
+    slot.setFeatures(new FeatureWiring(joining));
     LocalOperator operator =
         MaintenanceWiring.install(joining, () -> slot.features().unitFeature.roles(), meters);
     adminTls.ifPresent(tls -> joining.monitor().watchCertificate("admin", tls));

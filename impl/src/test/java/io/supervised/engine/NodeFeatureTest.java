@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Adds features through the seams alone, to a node that has no others. */
+/** Adds features through the seams alone. */
 @Tag("nodes")
 class NodeFeatureTest {
 
@@ -97,7 +97,6 @@ class NodeFeatureTest {
         .withState(StateRules.of(Stock.class, Durability.EACH_CALL, Duration.ofHours(1), 0)
             .orElseThrow());
     node = NODES.create("a", NODES.configuration().calls(), bean);
-    node.omitFeatures();
     node.slot.beforeJoin(joining -> {
       RATE_LIMIT.install(joining.host());
       CommitObserver.install(joining.host());

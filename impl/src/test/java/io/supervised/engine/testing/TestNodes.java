@@ -87,16 +87,9 @@ public final class TestNodes implements AutoCloseable {
     return options;
   }
 
-  /** A node without entities and admin endpoint gets no feature, so that its tests show that the kernel needs none. */
   static ClusterSupervisor node(
       Configuration configuration, List<SupervisedBean> beans, SupervisorListener listener) {
-    ClusterSupervisor node =
-        new ClusterSupervisor(configuration, beans, listener, TestNodes.class.getClassLoader());
-    if (!configuration.admin().isEnabled()
-        && beans.stream().allMatch(bean -> bean.entity().isEmpty())) {
-      node.omitFeatures();
-    }
-    return node;
+    return new ClusterSupervisor(configuration, beans, listener, TestNodes.class.getClassLoader());
   }
 
   /** Registers a node to be closed with the others. */
