@@ -188,7 +188,7 @@ public final class ChildHost {
         () -> affected.forEach(child -> child.calls().running().interrupt()), callMillis);
   }
 
-  /** Called before the segments open again. */
+  /** Called before a segment opens. */
   public void onLeaseRegained() {
     leaseExpiring = false;
   }

@@ -131,6 +131,8 @@ public final class SegmentHost implements AutoCloseable {
   public void open(int number, Token token) {
     shared.restored.granted(token);
     shared.threads.execute(() -> {
+      // The core opens a segment only under a lease, but may report the quorum later.
+      shared.children.onLeaseRegained();
       HostedSegment present = segments.get(number);
       if (present == null || !present.supervisor().isUnderGrant(token)) {
         if (present != null) {
@@ -182,10 +184,8 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Called when the node has quorum again. */
   public void onQuorumRegained() {
-    shared.threads.execute(() -> {
-      shared.children.onLeaseRegained();
-      segments.values().forEach(segment -> segment.closing.releaseIfWritten());
-    });
+    shared.threads.execute(
+        () -> segments.values().forEach(segment -> segment.closing.releaseIfWritten()));
   }
 
   /** Visits the active children of a segment. */
