@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -216,13 +217,18 @@ class PendingStagesTest {
   @Test
   void a_reminder_without_a_deadline_is_reported_and_commits_when_it_completes() {
     Account account = accounts.get("unlimited");
+    FutureTask<Integer> waiting = new FutureTask<>(() -> account.add(0));
     try (LogBook log = new LogBook("io.supervised.child")) {
       account.creditSoon("any time");
+      awaitLog(log, "SUPV08868", "unlimited()");
+      assertThat(log.lines()).noneMatch(line -> line.matches("SUPV07413.*unlimited.*"));
+
+      new Thread(waiting, "caller").start();
       awaitLog(log, "SUPV07413", "unlimited()");
     }
 
     approval("unlimited").complete(0);
 
-    assertThat(account.add(0)).isEqualTo(1);
+    assertThat(waiting).succeedsWithin(SOON).isEqualTo(1);
   }
 }
