@@ -81,7 +81,7 @@ final class EffectFinder {
     }
 
     Writer writer() {
-      return new Writer(locks(), frame.mode.internal());
+      return new Writer(locks(), frame.changesInternally(at));
     }
 
     boolean locks() {
@@ -97,10 +97,12 @@ final class EffectFinder {
    * The circumstances in which a method runs.
    *
    * @param inQuery whether it runs within a method of a library that {@link ChildChanges} takes for a query
-   * @param internal see {@link #isInternal}
    * @param locked whether it is code of a library that was called in a method which takes a lock
    */
-  private record Mode(boolean inQuery, boolean internal, boolean locked) {}
+  private record Mode(boolean inQuery, Purpose purpose, boolean locked) {
+
+    static final Mode PLAIN = new Mode(false, Purpose.COMMAND, false);
+  }
 
   /** The runs of a method on one receiver or from one call, or the runs of a function. */
   final class Frame implements Runnable {
@@ -128,6 +130,16 @@ final class EffectFinder {
     /** The key of a parameter is its number, and that of an instruction's result is its step. */
     Cell<Node> cell(Object key) {
       return cells.computeIfAbsent(key, first -> work.cell());
+    }
+
+    private boolean changesInternally(Instruction at) {
+      return mode.purpose() == Purpose.INTERNAL
+          || (mode.purpose() == Purpose.RESULT && !feedsBack(at));
+    }
+
+    /** A function returns the result of its only instruction. */
+    private boolean feedsBack(Instruction at) {
+      return method == null || files.feedsBack(method, at);
     }
 
     private Frame start() {
@@ -213,7 +225,7 @@ final class EffectFinder {
     if (ClassFiles.hasReceiver(method)) {
       operands.add(0, List.of(model.existing(type)));
     }
-    if (enter(method, type, new Mode(false, false, false), 0, operands).isEmpty()) {
+    if (enter(method, type, Mode.PLAIN, 0, operands).isEmpty()) {
       arguments.forEach(nodes -> model.expose(nodes, false));
       Optional.ofNullable(child).ifPresent(ChildChanges::mayAct);
     }
@@ -431,7 +443,11 @@ final class EffectFinder {
     Node function = model.node(Origin.FUNCTION, List.of(lambda, key), type);
     Frame frame = functions.computeIfAbsent(
         function,
-        first -> new Frame(null, List.of(lambda), new Mode(false, !isOwn(lambda.host), false), 0));
+        first -> new Frame(
+            null,
+            List.of(lambda),
+            new Mode(false, isOwn(lambda.host) ? Purpose.COMMAND : Purpose.INTERNAL, false),
+            0));
     IntStream.range(0, captured.size()).forEach(at -> frame.cell(at).addAll(captured.get(at)));
     return function;
   }
@@ -534,9 +550,12 @@ final class EffectFinder {
     }
     boolean inQuery =
         child != null && (call.inQuery() || (!isOwn(type) && ChildChanges.isQuery(method)));
-    int depth = isOwn(type) ? 0 : call.frame().depth + 1;
-    Mode mode =
-        new Mode(inQuery, isInternal(call.frame(), method, depth), depth > 0 && call.locks());
+    int depth = isOwn(type) ? 0 : call.frame().depth + (Purpose.isBridge(method) ? 0 : 1);
+    Purpose purpose = call.frame()
+        .mode
+        .purpose()
+        .ofCallee(method, depth, () -> call.frame().feedsBack(call.at()), files);
+    Mode mode = new Mode(inQuery, purpose, !isOwn(type) && call.locks());
     return enter(method, context, mode, depth, call.operands())
         .orElseGet(() -> cannotFollow(call, method));
   }
@@ -570,23 +589,10 @@ final class EffectFinder {
     return Optional.of(frame.result.get());
   }
 
-  /**
-   * Whether it is code of a library, other than a setter or another command that the application calls, itself or on a
-   * model through other commands. That only decides whether a change of a thread-safe object is a warning or a problem.
-   */
-  private static boolean isInternal(Frame caller, Executable method, int depth) {
-    Class<?> result = CallContract.returnTypeOf(method);
-    boolean command = method.getParameterCount() > 0
-        || result == void.class
-        || result == method.getDeclaringClass()
-        || Modifier.isSynchronized(method.getModifiers());
-    boolean onModel = !caller.mode.internal() && DataClasses.contains(method.getDeclaringClass());
-    return depth > 0 && (!command || method.isSynthetic() || (depth > 1 && !onModel));
-  }
-
   private boolean mayEnterLibrary(Executable method, int depth) {
     Class<?> type = method.getDeclaringClass();
-    boolean service = ObjectKinds.isService(type) && !ObjectKinds.isManaged(type);
+    boolean service =
+        ObjectKinds.isService(type) && !ObjectKinds.isManaged(type) && !DataClasses.contains(type);
     return libraryFrames < MAX_LIBRARY_FRAMES
         && depth <= (service ? MAX_SERVICE_DEPTH : MAX_LIBRARY_DEPTH);
   }

@@ -287,11 +287,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
         ? !ofService || ofModel
         : route.can(Action.CHANGE, object, field, withInternal)
             || (field != null && !ofService && isOpaqueChange(route, object))
-            || route.can(
-                Action.CHANGE_UNDER_LOCK,
-                object,
-                field,
-                withInternal || (ofModel && field != null && !position.inService()));
+            || route.can(Action.CHANGE_UNDER_LOCK, object, field, withInternal);
     if (!changes
         && ofService
         && (route == null

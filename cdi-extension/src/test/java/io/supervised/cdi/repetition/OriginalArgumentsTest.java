@@ -66,11 +66,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.example.rates.Services;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -358,6 +360,10 @@ class OriginalArgumentsTest {
 
     long recall(Supplier<Long> rate) {
       return rate.get();
+    }
+
+    long price(ToLongFunction<String> prices) {
+      return prices.applyAsLong("tea");
     }
 
     void tally(AtomicLongMap<String> counts) {
@@ -706,6 +712,15 @@ class OriginalArgumentsTest {
     AtomicLongMap<String> counts = AtomicLongMap.create(Map.of("tea", 1L));
 
     assertThatThrownBy(() -> repeat("tally", counts)).hasMessageMatching("SUPV086(11|19).*");
+  }
+
+  @Test
+  void a_strict_node_lets_a_library_count_its_calls_but_not_raise_its_result() throws Exception {
+    repeat("price", Services.load(Services.Client.class));
+    repeat("price", Services.load(Services.Quotes.class));
+    ToLongFunction<String> auction = Services.load(Services.Auction.class);
+
+    assertThatThrownBy(() -> repeat("price", auction)).hasMessageStartingWith("SUPV08611");
   }
 
   @Test

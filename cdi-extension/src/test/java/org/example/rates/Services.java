@@ -1,0 +1,95 @@
+package org.example.rates;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
+
+/** Thread-safe services of a library, which give a price for an item. */
+public final class Services {
+
+  private Services() {}
+
+  /** Has a cache, and counts its calls. */
+  public static class Rates implements ToLongFunction<String> {
+    private final Map<String, Long> cache = new HashMap<>();
+    long calls;
+
+    @Override
+    public synchronized long applyAsLong(String item) {
+      calls++;
+      return cache.computeIfAbsent(item, missing -> 10L);
+    }
+  }
+
+  /** Counts its requests. */
+  public static class Client implements ToLongFunction<String>, AutoCloseable {
+    private final AtomicLong requests = new AtomicLong();
+
+    @Override
+    public long applyAsLong(String item) {
+      requests.incrementAndGet();
+      return 10;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** Remembers only its last answer. */
+  public static class Quotes implements ToLongFunction<String> {
+    private String lastItem = "";
+    private long lastPrice;
+
+    @Override
+    public synchronized long applyAsLong(String item) {
+      if (!item.equals(lastItem)) {
+        load(item);
+      }
+      return lastPrice;
+    }
+
+    private void load(String item) {
+      remember(item, 10);
+    }
+
+    private void remember(String item, long price) {
+      lastItem = item;
+      lastPrice = price;
+    }
+  }
+
+  /** Gives another price each time, so a repeated unit would be wrong. */
+  public static class Auction implements ToLongFunction<String> {
+    private long price;
+
+    @Override
+    public synchronized long applyAsLong(String item) {
+      price += 10;
+      return price;
+    }
+  }
+
+  /** Creates a service from a copy of its class, which is in another archive than the tests. */
+  @SuppressWarnings("unchecked")
+  public static ToLongFunction<String> load(Class<? extends ToLongFunction<String>> type)
+      throws IOException, ReflectiveOperationException {
+    return (ToLongFunction<String>) new Archive().copy(type).getConstructor().newInstance();
+  }
+
+  private static final class Archive extends ClassLoader {
+
+    Archive() {
+      super(Services.class.getClassLoader());
+    }
+
+    Class<?> copy(Class<?> type) throws IOException {
+      try (InputStream file = getResourceAsStream(type.getName().replace('.', '/') + ".class")) {
+        byte[] bytes = file.readAllBytes();
+        return defineClass(type.getName(), bytes, 0, bytes.length);
+      }
+    }
+  }
+}
