@@ -72,12 +72,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- for the package uses, which the quick start does not compile -->
-          <groupId>io.supervised</groupId>
-          <artifactId>supervised-job</artifactId>
-          <scope>provided</scope>
-        </dependency>
-        <dependency>
           <groupId>io.supervised</groupId>
           <artifactId>supervised-launcher</artifactId>
           <scope>test</scope>
@@ -99,6 +93,21 @@
         </dependency>
         <!-- for the code of docs/tasks, in the test package hello -->
         <dependency>
+          <groupId>io.supervised</groupId>
+          <artifactId>supervised-job</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.supervised</groupId>
+          <artifactId>supervised-lock</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.h2database</groupId>
+          <artifactId>h2</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.cronutils</groupId>
           <artifactId>cron-utils</artifactId>
           <scope>test</scope>
@@ -115,14 +124,6 @@
       <id>quick-start</id>
       <build>
         <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <exclude>io/supervised/examples/uses/**</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>

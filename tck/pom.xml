@@ -66,19 +66,6 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- its beans are tried in servers; nothing that it needs is -->
-      <groupId>io.supervised</groupId>
-      <artifactId>supervised-examples</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>io.supervised</groupId>
       <artifactId>supervised-lock</artifactId>
       <scope>provided</scope>

@@ -1,11 +1,6 @@
 package io.supervised.tck.uses;
 
 import io.supervised.Supervisor;
-import io.supervised.examples.uses.Endpoint;
-import io.supervised.examples.uses.Order;
-import io.supervised.examples.uses.Price;
-import io.supervised.examples.uses.Session;
-import io.supervised.examples.uses.Squares;
 import io.supervised.job.JobStatus;
 import io.supervised.job.Jobs;
 import io.supervised.lock.FencedLocks;
@@ -18,7 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Does with the beans of the examples and a lock what the path says, and answers what came of it. */
+/** Does with the beans of this package and a lock what the path says, and answers what came of it. */
 @WebServlet("/uses/*")
 public class UsesServlet extends HttpServlet {
 

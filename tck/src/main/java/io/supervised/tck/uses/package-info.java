@@ -1,4 +1,4 @@
-/** An application of a server that has the beans of the examples, and locks. */
+/** An application of a server that has a small bean for each common use, and locks. */
 @NullMarked
 package io.supervised.tck.uses;
 

@@ -2,8 +2,6 @@ package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.examples.uses.Order;
-import io.supervised.job.Jobs;
 import io.supervised.lock.FencedLocks;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.Proves;
@@ -27,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
-/** The beans of the examples in an application on two nodes, of which one is killed when it has them all. */
+/** The beans of the common uses in an application on two nodes, of which one is killed when it has them all. */
 @ParameterizedClass(name = "{0}", allowZeroInvocations = true)
 @MethodSource("io.supervised.tck.server.kind.Servers#twoWithServlets")
 @Tag("servers")
@@ -63,9 +61,7 @@ class UsesTest {
   private static Path uses() throws IOException {
     Path jar = ServerFiles.work().resolve("uses.jar");
     try (JarFileWriter out = new JarFileWriter(jar)) {
-      ClassFiles.besides(Order.class).addTo(out, "", file -> true);
       ClassFiles.besides(FencedLocks.class).addTo(out, "", file -> true);
-      ClassFiles.besides(Jobs.class).addTo(out, "", file -> true);
       ClassFiles.besides(UsesServlet.class).addTo(out, "", file -> true);
     }
     return jar;

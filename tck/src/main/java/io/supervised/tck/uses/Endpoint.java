@@ -1,4 +1,4 @@
-package io.supervised.examples.uses;
+package io.supervised.tck.uses;
 
 import com.sun.net.httpserver.HttpServer;
 import io.supervised.Supervised;

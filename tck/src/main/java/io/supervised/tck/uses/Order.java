@@ -1,4 +1,4 @@
-package io.supervised.examples.uses;
+package io.supervised.tck.uses;
 
 import io.supervised.Durability;
 import io.supervised.Keep;

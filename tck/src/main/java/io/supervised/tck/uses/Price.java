@@ -1,4 +1,4 @@
-package io.supervised.examples.uses;
+package io.supervised.tck.uses;
 
 import io.supervised.ChildContext;
 import io.supervised.Supervised;
@@ -19,7 +19,6 @@ public class Price {
   private int cents;
   private Instant loaded = Instant.MIN;
 
-  /** A real application would query its database here. */
   @PostConstruct
   void load() {
     cents = 100 * self.name().length();
