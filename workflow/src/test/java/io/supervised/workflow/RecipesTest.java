@@ -23,7 +23,7 @@ class RecipesTest extends ScriptedRuns {
 
   @Test
   void the_guide_shows_this_code() throws IOException {
-    String recipes = Files.readString(Path.of("../docs/guides/workflows.md"))
+    String recipes = Files.readString(Path.of("../docs/tasks/workflow-recipes.md"))
         .split("## Recipes|## Test a", -1)[1];
     String tested = Files.readString(
             Path.of("src/test/java/io/supervised/workflow/RecipesTest.java"))
