@@ -42,6 +42,7 @@ class DocumentsTest {
   void task_guides_show_the_code_that_is_tested() throws IOException {
     List<Path> guides = Documents.pages().stream()
         .filter(page -> page.getParent().endsWith("docs/tasks"))
+        .filter(page -> !page.endsWith("workflow-recipes.md")) // excerpts, which RecipesTest checks
         .toList();
     assertThat(guides).isNotEmpty();
     for (Path guide : guides) {
