@@ -41,15 +41,15 @@ interface RepetitionLog extends BasicLogger {
   @Message(
       id = 8612,
       value =
-          "An interceptor continues after a run of %s whose changes cannot be rolled back alone, so the whole call"
+          "An interceptor continues after an attempt of %s whose changes cannot be rolled back alone, so the whole call"
               + " is rolled back. Put @Retry or @Fallback on the method that begins the unit of work, or on the caller")
   IllegalStateException notUndone(String method, @Cause @Nullable Throwable cause);
 
   @Message(
       id = 8613,
       value =
-          "An interceptor continues after a failed run of %s in the same transaction, which retains the rows of that"
-              + " run. Put @Retry or @Fallback on the caller of the @Transactional method")
+          "An interceptor continues after a failed attempt of %s in the same transaction, which retains the rows of that"
+              + " attempt. Put @Retry or @Fallback on the caller of the @Transactional method")
   String rowsRemain(String method);
 
   @Message(
@@ -67,14 +67,14 @@ interface RepetitionLog extends BasicLogger {
   @Message(
       id = 8616,
       value =
-          "An interceptor continues after a failed run of %s that has changed another child without an idempotency key,"
-              + " so the changes of that run remain. Add @UnitOfWork to undo all of them, or @AcceptUnsafe if the method expects them")
+          "An interceptor continues after a failed attempt of %s that has changed another child without an idempotency key,"
+              + " so the changes of that attempt remain. Add @UnitOfWork to undo all of them, or @AcceptUnsafe if the method expects them")
   String changesKept(String method);
 
   @Message(
       id = 8617,
       value =
-          "An interceptor continues after a failed run of %s, whose changes to its own state are undone."
+          "An interceptor continues after a failed attempt of %s, whose changes to its own state are undone."
               + " Catch the exception in the method to keep them, or add @AcceptUnsafe if that is intended")
   String changesUndone(String method);
 

@@ -212,7 +212,7 @@ public interface LedgerLog extends BasicLogger {
       value =
           "%d pages of idempotency keys or message receipts are missing, most recently of child '%s',"
               + " so duplicates of keyed calls may run again. Check whether the store has lost entries, or"
-              + " 0.1.0-M6 has moved or restored the child during a unit of work")
+              + " an earlier release has moved or restored the child during a unit of work")
   String pagesLost(long count, String child);
 
   @Message(
@@ -265,7 +265,7 @@ public interface LedgerLog extends BasicLogger {
       id = 4331,
       value =
           "The last state of entity '%s' is gone, because a successor replaced it while its undelivered events"
-              + " exceeded the size limit of a state, or on a node of 0.1.0-M6. Handle this exception in the observer, or"
+              + " exceeded the size limit of a state, or on a node of an earlier release. Handle this exception in the observer, or"
               + " discard the event if it may be lost")
   IllegalStateException lastStateReplaced(String child);
 
@@ -345,14 +345,14 @@ public interface LedgerLog extends BasicLogger {
       id = 4311,
       value =
           "The open unit of work of entity '%s' lacks pages of idempotency keys or message receipts, which"
-              + " 0.1.0-M6 left out of backups and moves. This version recovers them from the entity's record."
+              + " an earlier release left out of backups and moves. This version recovers them from the entity's record."
               + " Take a new backup with this version")
   String receiptsRebuilt(String child);
 
   @Message(
       id = 4312,
       value =
-          "The open unit of work of entity '%s' lacks the page of reminders and messages, which 0.1.0-M6 left"
+          "The open unit of work of entity '%s' lacks the page of reminders and messages, which an earlier release left"
               + " out of backups and moves. This version recovers them from the entity's record, but a reminder that"
               + " the unit has cancelled may return. Check the entity with 'deliveries', and take a new backup")
   String backlogRebuilt(String child);
@@ -361,7 +361,7 @@ public interface LedgerLog extends BasicLogger {
       id = 4313,
       value =
           "Pages of idempotency keys or message receipts of child '%s' are lost, so duplicates of its older keyed"
-              + " calls may run again. Check whether the store has lost entries, or 0.1.0-M6 has moved or restored the"
+              + " calls may run again. Check whether the store has lost entries, or an earlier release has moved or restored the"
               + " child during a unit of work")
   String receiptsLost(String child);
 
