@@ -67,7 +67,7 @@ public class QueueEntity {
 
   private final Map<ClusterNode, Report> lastReports = new HashMap<>();
 
-  /** The workers that were told of work, and have not reported since. */
+  /** The workers that it has woken, and that have not reported since. */
   private final Set<ClusterNode> woken = new HashSet<>();
 
   private Set<ClusterNode> members = Set.of();

@@ -20,7 +20,7 @@ final class Turn {
 
   private Turn() {}
 
-  /** A digest has a fixed length, and reveals no tenant to whoever reads the index. */
+  /** A digest has a fixed length, and keeps the names of tenants out of the index. */
   static String digestOf(String key) {
     return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
   }

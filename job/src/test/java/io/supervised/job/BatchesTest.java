@@ -11,6 +11,7 @@ import io.supervised.job.Scripts.Scripted;
 import io.supervised.job.Scripts.Task;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
+import io.supervised.workflow.Retry;
 import io.supervised.workflow.Signal;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
@@ -73,7 +74,8 @@ class BatchesTest {
       if (steps.await("wait", DONE, Duration.ofHours(1)).isEmpty()) {
         throw new WorkflowFailure("The photos took too long");
       }
-      return steps.call("collect", key -> jobs.of(Resize.class).batch(id).results());
+      return steps.call(
+          "collect", Retry.NEVER, key -> jobs.of(Resize.class).batch(id).results());
     }
   }
 
@@ -179,6 +181,15 @@ class BatchesTest {
     album.start(List.of(scripts.returning("a"), scripts.returning("b"), scripts.returning("c")));
 
     assertThat(awaited(album.result(SOON))).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void a_workflow_fails_without_delay_if_one_of_its_jobs_has_failed() {
+    album.start(List.of(scripts.returning("a"), scripts.task(job -> {
+      throw new JobFailure("no photo");
+    })));
+
+    assertThatThrownBy(() -> awaited(album.result(SOON))).hasMessageContaining("no photo");
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.supervised.job;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static io.supervised.job.Scripts.awaited;
 import static io.supervised.job.Scripts.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,6 +26,7 @@ import io.supervised.job.Scripts.Task;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
+import io.supervised.spi.CallContextPropagator;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -58,6 +60,7 @@ import org.junit.jupiter.api.Test;
       JobsTest.Small.class,
       JobsTest.Hourly.class,
       JobsTest.Audit.class,
+      JobsTest.Obstacle.class,
       JobsTest.Order.class,
       JobsTest.Checkout.class
     },
@@ -93,6 +96,47 @@ class JobsTest {
   }
 
   static class Undeclared extends Scripted {}
+
+  /** Fails the calls of the first attempt that meets it. */
+  @ApplicationScoped
+  static class Obstacle implements CallContextPropagator {
+    private volatile boolean raised;
+    private volatile boolean hasFailed;
+
+    void raise() {
+      raised = true;
+    }
+
+    boolean isRaised() {
+      return raised;
+    }
+
+    @Override
+    public String name() {
+      return "obstacle";
+    }
+
+    @Override
+    public String capture() {
+      if (raised && isCalledBy(Attempt.class)) {
+        hasFailed = true;
+        throw new IllegalStateException("the obstacle is raised");
+      } else if (raised && isCalledBy(QueueClient.class) && hasFailed) {
+        raised = false;
+      }
+      return null;
+    }
+
+    @Override
+    public Scope restore(String value) {
+      return () -> {};
+    }
+
+    private static boolean isCalledBy(Class<?> type) {
+      return StackWalker.getInstance()
+          .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(type.getName())));
+    }
+  }
 
   record Shipped() {}
 
@@ -388,6 +432,18 @@ class JobsTest {
     assertThat(
             resultOf(queue.submit("😀".repeat(128), new Task(task.script(), "x".repeat(500_000)))))
         .isEmpty();
+  }
+
+  @Test
+  void a_job_that_its_worker_could_not_reach_starts_before_the_periodic_check() {
+    Obstacle obstacle = node.get(Obstacle.class);
+    obstacle.raise();
+
+    Job<String> job = queue.submit("unreachable", scripts.returning("reached"));
+    await().atMost(SOON).until(() -> !obstacle.isRaised());
+    cluster.elapse(Duration.ofSeconds(5));
+
+    assertThat(awaited(job.result(Duration.ofSeconds(20)))).isEqualTo("reached");
   }
 
   @Test
