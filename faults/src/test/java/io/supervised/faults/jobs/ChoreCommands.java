@@ -47,6 +47,7 @@ class ChoreCommands implements AppCommands {
     switch (words.get(0)) {
       case "close" -> gate.close();
       case "open" -> gate.open(Integer.parseInt(words.get(1)));
+      case "release" -> gate.release(Integer.parseInt(words.get(1)));
       case "held" -> {
         return Integer.toString(gate.held());
       }

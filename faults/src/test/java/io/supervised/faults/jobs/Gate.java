@@ -32,6 +32,11 @@ class Gate {
   /** Lets all further attempts pass, and all held ones but this many. */
   synchronized void open(int remaining) {
     closed = false;
+    release(remaining);
+  }
+
+  /** Lets all held attempts pass but this many. */
+  synchronized void release(int remaining) {
     while (held.size() > remaining) {
       held.remove();
     }

@@ -131,9 +131,11 @@ class JobsUnderFaultsTest {
     client.ask("await-submissions");
     int share = Chore.LIMIT / nodes.size();
     for (AppProcess node : nodes.values()) {
-      AppCluster.await(
-          share + " running jobs on " + node.name(),
-          () -> Integer.parseInt(node.ask("held")) >= share);
+      AppCluster.await(share + " running jobs on " + node.name(), () -> {
+        askAll(
+            "release", share); // the first worker to report can have taken the shares of the others
+        return Integer.parseInt(node.ask("held")) >= share;
+      });
     }
   }
 
