@@ -39,6 +39,11 @@ class LibraryServicesTest extends Programs {
     buyWith(shop, Services.load(Services.Quotes.class));
   }
 
+  @Test
+  void a_service_evicts_from_its_cache_and_reuses_a_buffer(Shop shop) throws Exception {
+    buyWith(shop, Services.load(Services.Catalog.class));
+  }
+
   private void buyWith(Shop shop, ToLongFunction<String> prices) throws Exception {
     inConflict(() -> shop.buy(payer, payee, prices), () -> prices.applyAsLong("cake"));
 

@@ -2,8 +2,13 @@ package org.example.rates;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
@@ -58,6 +63,42 @@ public final class Services {
     private void remember(String item, long price) {
       lastItem = item;
       lastPrice = price;
+    }
+  }
+
+  /** Evicts an entry of its cache for each new one, formats in a buffer, and keeps its statistics in another object. */
+  public static class Catalog implements ToLongFunction<String> {
+    private final Map<String, Long> cache = new LinkedHashMap<>(Map.of("milk", 10L));
+    private final StringBuilder buffer = new StringBuilder();
+    private final AtomicLong lookups = new AtomicLong();
+
+    @Override
+    public synchronized long applyAsLong(String item) {
+      count();
+      buffer.setLength(0);
+      String key = buffer.append(item).toString();
+      long price = cache.computeIfAbsent(key, missing -> 10L);
+      cache.keySet().retainAll(Set.of(key));
+      return price;
+    }
+
+    public void count() {
+      lookups.incrementAndGet();
+    }
+
+    /** The name alone must not make the class a cursor. */
+    public long read() {
+      return lookups.get();
+    }
+  }
+
+  /** Hands out prepared offers, and may skip one without harm. */
+  public static class Offers implements ToLongFunction<String> {
+    private final Queue<Long> ready = new ArrayDeque<>(Collections.nCopies(10_000, 10L));
+
+    @Override
+    public synchronized long applyAsLong(String item) {
+      return ready.remove();
     }
   }
 

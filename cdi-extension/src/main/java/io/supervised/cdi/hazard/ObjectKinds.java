@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.Reader;
 import java.lang.invoke.MethodType;
 import java.lang.ref.Reference;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.StringJoiner;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
@@ -91,13 +93,7 @@ public final class ObjectKinds {
       false,
       type -> isCursorByType(type)
           || ((isOfJdk(type) || AutoCloseable.class.isAssignableFrom(type))
-              && resemblesCursor(type)));
-
-  private static final ClassValue<Boolean> RESEMBLES_CURSOR = cached(
-      false,
-      type -> Stream.of(type.getMethods())
-          .anyMatch(each -> each.getParameterCount() == 0
-              && each.getName().matches("next|nextToken|readNext|read|find")));
+              && Stream.of(type.getMethods()).anyMatch(ObjectKinds::advancesCursor)));
 
   private static final ClassValue<Boolean> TAKES_LOCKS = cached(
       false,
@@ -168,9 +164,19 @@ public final class ObjectKinds {
     return CURSORS.stream().anyMatch(cursor -> cursor.isAssignableFrom(type));
   }
 
-  /** Whether it has a method such as {@code next()}. */
-  public static boolean resemblesCursor(Class<?> type) {
-    return RESEMBLES_CURSOR.get(type);
+  /** Whether it is a method such as {@code next()}. */
+  static boolean advancesCursor(Executable method) {
+    return method.getParameterCount() == 0
+        && method.getName().matches("next|nextToken|readNext|read|find");
+  }
+
+  /** Whether it is a thread-safe class of the JDK whose state no snapshot shows, such as a semaphore, but no lock or future. */
+  public static boolean isOpaqueService(Class<?> type) {
+    return isOfJdk(type)
+        && isThreadSafe(type)
+        && !hasContent(type)
+        && !Future.class.isAssignableFrom(type)
+        && type.getPackage() != Lock.class.getPackage();
   }
 
   /** Whether it is a bean, a proxy, a stub or the instance of a child. */

@@ -33,8 +33,10 @@ enum Purpose {
       return COMMAND;
     } else if (method.isSynthetic() || (depth > 1 && !onModel)) {
       return INTERNAL;
-    } else if (result == void.class || result == method.getDeclaringClass()) {
-      return Modifier.isPrivate(method.getModifiers()) ? this : COMMAND;
+    } else if (result == void.class
+        || result == method.getDeclaringClass()
+        || (onModel && ObjectKinds.advancesCursor(method))) {
+      return this;
     }
     boolean mayCommand = method.getParameterCount() > 0
         || Modifier.isSynchronized(method.getModifiers())

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -128,11 +129,16 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
   boolean excusesAsCache(Part part) {
     Position position = (Position) part.place().source();
     Class<?> type = part.place().object().getClass();
-    if (!isOfService(position, type) || !part.onlyFilled().getAsBoolean()) {
+    if (!isOfService(position, type) || !part.asCache().getAsBoolean()) {
       return false;
     }
     leaveUnchecked(position, type);
     return true;
+  }
+
+  /** Whether a part is a queue within a thread-safe object of another archive, which may be a pool of that object. */
+  static boolean isQueueOfService(Part part) {
+    return ((Position) part.place().source()).inService() && part.place().object() instanceof Queue;
   }
 
   /** The application's own containers have their elements in fields, and may load them when they are read. */
@@ -156,7 +162,9 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
         leaveUnchecked(position, type);
       }
       return false;
-    } else if (opaque && ObjectKinds.hidesState(type) && mayChangeOpaque(position, object)) {
+    } else if (opaque
+        ? ObjectKinds.hidesState(type) && mayChangeOpaque(position, object)
+        : ObjectKinds.isOpaqueService(type) && (route == null || actsOn(route, object))) {
       leaveUnchecked(position, type);
     }
     return !opaque;
@@ -202,6 +210,11 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
         ? application.contains(type)
         : owner == Owner.MODEL && isOfLibrary(type);
     return (position.inService() && !ownObject) || beginsService(position, type);
+  }
+
+  private static boolean mayChange(Route route, Object object, @Nullable Field field) {
+    return route.can(Action.CHANGE, object, field)
+        || route.can(Action.CHANGE_UNDER_LOCK, object, field);
   }
 
   private static boolean isOpaqueChange(Route route, Object object) {
@@ -281,18 +294,12 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     Route route = position.route();
     boolean ofService = isOfService(position, type);
     boolean ofModel = ownerOf(position, type) != Owner.LIBRARY;
-    boolean withInternal = !ofService
-        || (ofModel && ObjectKinds.resemblesCursor(requireNonNullElse(position.outermost(), type)));
     boolean changes = route == null
         ? !ofService || ofModel
-        : route.can(Action.CHANGE, object, field, withInternal)
+        : route.can(Action.CHANGE, object, field, !ofService)
             || (field != null && !ofService && isOpaqueChange(route, object))
-            || route.can(Action.CHANGE_UNDER_LOCK, object, field, withInternal);
-    if (!changes
-        && ofService
-        && (route == null
-            || route.can(Action.CHANGE, object, field)
-            || route.can(Action.CHANGE_UNDER_LOCK, object, field))) {
+            || route.can(Action.CHANGE_UNDER_LOCK, object, field, !ofService);
+    if (!changes && ofService && (route == null || mayChange(route, object, field))) {
       leaveUnchecked(position, type);
     }
     return changes && isAccessible(position, type, field);

@@ -106,14 +106,14 @@ public final class ObjectSnapshot {
    * One remembered field, or the content if that is null.
    *
    * @param reset null if it can only be compared
-   * @param onlyFilled whether it has lost nothing, because it was null or is a map that has only gained entries
+   * @param asCache whether it was null, or is a map that has only gained or evicted entries
    */
   record Part(
       Place place,
       @Nullable Field field,
       BooleanSupplier changed,
       @Nullable Runnable reset,
-      BooleanSupplier onlyFilled) {
+      BooleanSupplier asCache) {
 
     Part(Place place, @Nullable Field field, BooleanSupplier changed, @Nullable Runnable reset) {
       this(place, field, changed, reset, () -> false);
@@ -298,7 +298,7 @@ public final class ObjectSnapshot {
           null,
           () -> content.hasChangedIn(object),
           content.reset(),
-          () -> content.isPartOf(object)));
+          () -> content.hasChangedAsCache(object)));
     } else {
       omitted.addState(content.state());
     }

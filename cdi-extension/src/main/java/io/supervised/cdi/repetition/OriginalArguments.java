@@ -166,7 +166,7 @@ final class OriginalArguments implements AutoCloseable {
       return;
     }
     for (Part input : recording.snapshot.inputs) {
-      if (!input.changed().getAsBoolean()) {
+      if (!input.changed().getAsBoolean() || ArgumentSelection.isQueueOfService(input)) {
         continue;
       } else if (!ArgumentSelection.isExposed(input)) {
         throw consumed(typeOf(input));

@@ -35,7 +35,7 @@ interface RepetitionLog extends BasicLogger {
       id = 8611,
       value =
           "%s runs again with a changed %s in its arguments, which other threads may use, or which the node"
-              + " cannot reset. Pass values, and return the result")
+              + " cannot reset. Pass values and return the result, or add @AcceptUnsafe(\"SUPV08611\") if a second change is harmless")
   String sharedArgumentChanged(String method, String type);
 
   @Message(

@@ -61,6 +61,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -366,6 +367,10 @@ class OriginalArgumentsTest {
       return prices.applyAsLong("tea");
     }
 
+    boolean reserve(Semaphore stock) {
+      return stock.tryAcquire();
+    }
+
     void tally(AtomicLongMap<String> counts) {
       counts.put("tea", counts.get("tea") + 1);
     }
@@ -642,6 +647,7 @@ class OriginalArgumentsTest {
         arguments("seed", new Random(), "Random"),
         arguments("print", new PrintWriter(Writer.nullWriter()), "PrintWriter"),
         arguments("run", fake(Command.class, asked -> 0), "Command"),
+        arguments("reserve", new Semaphore(2), "Semaphore"),
         arguments("limit", RateLimiter.create(1), "RateLimiter"),
         arguments("serialize", new ObjectMapper(), "ObjectMapper"),
         arguments(
@@ -721,6 +727,16 @@ class OriginalArgumentsTest {
     ToLongFunction<String> auction = Services.load(Services.Auction.class);
 
     assertThatThrownBy(() -> repeat("price", auction)).hasMessageStartingWith("SUPV08611");
+  }
+
+  @Test
+  void only_a_strict_node_refuses_a_unit_that_has_taken_from_the_queue_of_a_library()
+      throws Exception {
+    ToLongFunction<String> offers = Services.load(Services.Offers.class);
+
+    repeat(new Hazards(false), () -> {}, "price", offers);
+
+    assertThatThrownBy(() -> repeat("price", offers)).hasMessageStartingWith("SUPV08611");
   }
 
   @Test

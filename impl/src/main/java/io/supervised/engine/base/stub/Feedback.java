@@ -65,7 +65,9 @@ public final class Feedback extends SourceInterpreter {
 
   private boolean feedsBack(AbstractInsnNode change) {
     String field = fieldChangedBy(change);
-    if (change instanceof MethodInsnNode && isUsed(derivedFrom(List.of(change)), field)) {
+    if (change instanceof MethodInsnNode call
+        && !isFluent(call)
+        && isUsed(derivedFrom(List.of(change)), field)) {
       return true;
     } else if (field == null) {
       return false;
@@ -78,6 +80,11 @@ public final class Feedback extends SourceInterpreter {
             .skip(1)
             .flatMap(value -> value.insns.stream())
             .anyMatch(derived::contains);
+  }
+
+  /** Whether a change of an object of the JDK returns that object, as {@code append} does. */
+  private static boolean isFluent(MethodInsnNode call) {
+    return call.owner.startsWith("java/") && call.desc.endsWith(")L" + call.owner + ";");
   }
 
   /** The field that an instruction assigns, or on whose object it calls a method; null if there is none. */
