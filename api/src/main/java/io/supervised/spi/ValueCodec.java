@@ -25,4 +25,16 @@ public interface ValueCodec {
    * @throws io.supervised.SerializationException if the classes of this release do not fit
    */
   Object decode(byte[] encoded);
+
+  /**
+   * Creates a new copy of a value that its reader consumes, so that a field which this release lacks would be lost for good.
+   * The node reports such a field as it does for a pending message.
+   *
+   * @param encoded a result of {@link #encode}, also from another release
+   * @return the value
+   * @throws io.supervised.SerializationException as {@link #decode} does, and on a strict node if a field would be lost
+   */
+  default Object decodeForDelivery(byte[] encoded) {
+    return decode(encoded);
+  }
 }

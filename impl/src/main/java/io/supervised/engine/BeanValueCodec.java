@@ -1,5 +1,6 @@
 package io.supervised.engine;
 
+import io.supervised.engine.child.delivery.NodeDeliveries;
 import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.spi.ValueCodec;
 import java.util.Optional;
@@ -17,12 +18,20 @@ record BeanValueCodec(NodeSlot slot, Class<?> bean) implements ValueCodec {
     return values().readValue(encoded);
   }
 
-  /** A child may run before the start of its node has ended, and must not wait for that. */
+  @Override
+  public Object decodeForDelivery(byte[] encoded) {
+    return values().readValue(encoded, deliveries().lossGuard(bean.getSimpleName(), bean));
+  }
+
   private StoredValues values() {
+    return deliveries().values(bean);
+  }
+
+  /** A child may run before the start of its node has ended, and must not wait for that. */
+  private NodeDeliveries deliveries() {
     return slot.current()
         .orElseGet(() -> slot.nodeFor("The conversion of a value", Optional.empty()))
         .host()
-        .deliveries()
-        .values(bean);
+        .deliveries();
   }
 }

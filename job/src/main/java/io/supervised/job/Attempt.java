@@ -144,10 +144,11 @@ final class Attempt implements JobContext {
     }
     Object input;
     try {
-      input = values.decode(claimed.input());
+      input = values.decodeInput(claimed.input());
     } catch (SerializationException otherRelease) {
       String reason = Messages.unreadableInput(otherRelease);
       Messages.logPostponed(permit.candidate().job(), reason);
+      worker.local().postponed(queue.name(), worker.self().now());
       return verdict(AttemptResult.POSTPONED, reason, UNREADABLE_DELAY);
     }
 

@@ -33,7 +33,12 @@ record JobValues(ValueCodec codec, Failures failures) {
   }
 
   @Nullable
-  Object decode(byte @Nullable [] encoded) {
+  Object decodeInput(byte @Nullable [] encoded) {
+    return encoded == null ? null : codec.decodeForDelivery(encoded);
+  }
+
+  @Nullable
+  Object decodeResult(byte @Nullable [] encoded) {
     return encoded == null ? null : codec.decode(encoded);
   }
 }

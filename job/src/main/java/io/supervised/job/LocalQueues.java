@@ -39,6 +39,9 @@ public class LocalQueues implements WorkCatalog {
 
   private record Survey(List<QueueCondition> queues, Instant time) {}
 
+  /** Within this time, a node that cannot read the input of a job has usually met that job again. */
+  private static final Duration POSTPONEMENT_SHOWN = Duration.ofMinutes(5);
+
   @Inject
   Supervisor supervisor;
 
@@ -51,6 +54,7 @@ public class LocalQueues implements WorkCatalog {
 
   private final Map<String, QueueDefinition> definitions = new TreeMap<>();
   private final Map<String, Map<AttemptResult, LongAdder>> attempts = new ConcurrentHashMap<>();
+  private final Map<String, Instant> lastPostponed = new ConcurrentHashMap<>();
   private volatile Consumer<Candidate> worker = job -> {};
   private volatile Survey survey = new Survey(List.of(), Instant.EPOCH);
 
@@ -121,7 +125,12 @@ public class LocalQueues implements WorkCatalog {
         .increment();
   }
 
+  void postponed(String queue, Instant time) {
+    lastPostponed.put(queue, time);
+  }
+
   void publish(List<QueueCondition> queues, Instant time) {
+    lastPostponed.values().removeIf(time.minus(POSTPONEMENT_SHOWN)::isAfter);
     survey = new Survey(queues, time);
   }
 
@@ -163,7 +172,7 @@ public class LocalQueues implements WorkCatalog {
   @Override
   public QueryPage<Item> items(String group, String status, @Nullable String cursor, int limit) {
     List<String> labels = Stream.of(JobStatus.values()).map(JobStatus::label).toList();
-    if (!labels.contains(status)) {
+    if (!labels.contains(status.toLowerCase(Locale.ROOT))) {
       throw Messages.unknownChoice("status", status, labels);
     }
     JobStatus wanted = JobStatus.valueOf(status.toUpperCase(Locale.ROOT));
@@ -175,7 +184,7 @@ public class LocalQueues implements WorkCatalog {
             .map(row -> new Item(
                 JobIds.idIn(row.id()),
                 jobs.child(row.id()).name(),
-                status,
+                wanted.label(),
                 Turn.timeIn(row.listing()),
                 JobEntity.actionsFor(wanted)))
             .toList(),
@@ -199,7 +208,8 @@ public class LocalQueues implements WorkCatalog {
         .keySet()
         .forEach(queue -> readings.put(
             queue,
-            new QueueReading(queue, attemptsOf(queue), Map.of(), Duration.ZERO, Optional.empty())));
+            new QueueReading(
+                queue, attemptsOf(queue), Map.of(), Duration.ZERO, unreadableIn(queue))));
     for (QueueCondition each : last.queues()) {
       Instant oldest =
           Collections.min(List.of(each.oldestWaiting().orElse(last.time()), last.time()));
@@ -212,9 +222,15 @@ public class LocalQueues implements WorkCatalog {
               Duration.between(oldest, last.time()),
               each.stalled()
                   ? Optional.of(Messages.stalled(each.queue(), oldest))
-                  : Optional.empty()));
+                  : unreadableIn(each.queue())));
     }
     return List.copyOf(readings.values());
+  }
+
+  private Optional<String> unreadableIn(String queue) {
+    return lastPostponed.containsKey(queue)
+        ? Optional.of(Messages.postponesJobs(queue))
+        : Optional.empty();
   }
 
   /** Each series exists from the start, so that a rate sees its first increase. */

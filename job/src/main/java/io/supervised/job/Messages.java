@@ -137,7 +137,7 @@ final class Messages {
   }
 
   static String unreadableInput(SerializationException cause) {
-    return "SUPV08922: This release cannot read the input, so the job waits for another. Complete the deployment, or cancel the job. "
+    return "SUPV08922: This release cannot read the input, so the job waits for another. Deploy a release that can on all nodes, or cancel the job. "
         + cause.getMessage();
   }
 
@@ -145,6 +145,11 @@ final class Messages {
     return "SUPV08923: The queue '" + queue + "' starts no job, although one has waited since "
         + oldest.truncatedTo(ChronoUnit.SECONDS)
         + ". Check that a node has its handler and labels, and that no running job hangs";
+  }
+
+  static String postponesJobs(String queue) {
+    return "SUPV08924: This node postpones jobs of the queue '" + queue
+        + "', because it cannot read their inputs. Deploy a release that can on all nodes, or cancel the jobs that its log names";
   }
 
   // ---- the log

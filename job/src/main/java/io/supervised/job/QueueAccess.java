@@ -86,7 +86,7 @@ final class QueueAccess {
 
   @Nullable
   Object decode(byte @Nullable [] result) {
-    return values.decode(result);
+    return values.decodeResult(result);
   }
 
   /** A repeated submission is accepted even by a full queue. */

@@ -3,6 +3,7 @@ package io.supervised.job;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.job.Scripts.awaited;
 import static io.supervised.job.Scripts.resultOf;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,9 +21,11 @@ import io.supervised.SupervisedEntity;
 import io.supervised.UnitOfWork;
 import io.supervised.job.Protocol.Placement;
 import io.supervised.job.Protocol.Submission;
+import io.supervised.job.Scripts.Same;
 import io.supervised.job.Scripts.Scripted;
 import io.supervised.job.Scripts.Start;
 import io.supervised.job.Scripts.Task;
+import io.supervised.job.Scripts.Wide;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
@@ -66,6 +69,7 @@ import org.junit.jupiter.api.Test;
     },
     settings = {
       "supervised.strict=true",
+      "supervised.serialization.allow=io.supervised.job.Scripts$Same,io.supervised.job.Scripts$Wide",
       "supervised.context.principal=true",
       "supervised.context.enforce-roles=true"
     })
@@ -463,15 +467,51 @@ class JobsTest {
 
   @Test
   void a_job_whose_input_this_release_cannot_read_waits_without_using_an_attempt() {
-    node.supervisor()
-        .entities(JobEntity.class)
-        .get("serial/newer")
-        .submit(new Submission(new byte[] {1, 2}, Placement.USUAL));
+    submitEncoded("newer", new byte[] {1, 2});
     cluster.elapse(Duration.ofMinutes(5));
 
     JobInfo info = queue.job("newer").info().orElseThrow();
     assertThat(List.of(info.status(), info.failedAttempts()))
         .containsExactly(JobStatus.SCHEDULED, 0);
     assertThat(info.failure().orElseThrow()).startsWith("SUPV08922");
+    assertThat(node.get(LocalQueues.class).readings())
+        .flatMap(reading -> reading.stall().stream().toList())
+        .singleElement()
+        .asString()
+        .contains("SUPV08924", "'serial'");
+
+    queue.job("newer").cancel();
+    await().atMost(SOON).untilAsserted(() -> {
+      cluster.advanceTime(Duration.ofMinutes(6));
+      assertThat(node.get(LocalQueues.class).readings())
+          .allMatch(reading -> reading.stall().isEmpty());
+    });
+  }
+
+  @Test
+  void a_strict_node_postpones_a_job_whose_input_would_lose_a_field() {
+    Task task = scripts.returning("ran");
+    submitEncoded("same", encodedAsTask(new Same(task.script(), "")));
+    submitEncoded("wider", encodedAsTask(new Wide(task.script(), "", 5)));
+
+    assertThat(resultOf(queue.job("same"))).isEqualTo("ran");
+    await().atMost(SOON).until(() -> queue.job("wider").status() == JobStatus.SCHEDULED);
+    assertThat(queue.job("wider").info().orElseThrow().failure().orElseThrow())
+        .contains("SUPV08922", "SUPV04008", "copies");
+    assertThat(scripts.started()).containsExactly("same");
+  }
+
+  /** Gives a value the name of {@link Task}, as if another release had written it. */
+  private byte[] encodedAsTask(Record value) {
+    return new String(node.supervisor().codec(Serial.class).encode(value), ISO_8859_1)
+        .replace(value.getClass().getName(), Task.class.getName())
+        .getBytes(ISO_8859_1);
+  }
+
+  private void submitEncoded(String id, byte[] input) {
+    node.supervisor()
+        .entities(JobEntity.class)
+        .get("serial/" + id)
+        .submit(new Submission(input, Placement.USUAL));
   }
 }

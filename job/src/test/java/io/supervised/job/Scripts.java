@@ -25,6 +25,11 @@ final class Scripts {
   /** The input of a job, which names its script. */
   record Task(UUID script, String text) {}
 
+  /** The forms of a task in other releases. Their names have the same length, so that a test can replace them in stored bytes. */
+  record Same(UUID script, String text) {}
+
+  record Wide(UUID script, String text, int copies) {}
+
   /** The start of an attempt. */
   record Start(String job, int attempt, String key, long fence, String node) {}
 

@@ -193,15 +193,18 @@ public final class NodeDeliveries {
         guard -> values(bean.type()).readMessage(stored, handlers, guard.andThen(lossGuard(bean))));
   }
 
-  /** Reports the fields that a delivery would lose; throws as {@link Rollout#reportLoss}. */
   Consumer<List<String>> lossGuard(SupervisedBean bean) {
+    return lossGuard(bean.name(), bean.type());
+  }
+
+  /** Reports the fields that a delivery would lose; throws as {@link Rollout#reportLoss}. */
+  public Consumer<List<String>> lossGuard(String bean, Class<?> type) {
     return paths -> {
       List<String> fields = paths.stream()
           .map(path -> path.replaceAll("\\[\\d+]", "[]"))
           .distinct()
           .toList();
-      rollout.reportLoss(
-          EvolutionLog.LOG.lostFields(bean.name(), fields), bean.type().getName());
+      rollout.reportLoss(EvolutionLog.LOG.lostFields(bean, fields), type.getName());
     };
   }
 

@@ -189,7 +189,12 @@ public final class StoredValues {
   }
 
   public Object readValue(byte[] stored) {
-    return read(stored, DeclaredType.ANY, "value", fields -> {});
+    return readValue(stored, fields -> {});
+  }
+
+  /** The guard is as in {@link Codec#decode(byte[], int, int, String, Consumer)}. */
+  public Object readValue(byte[] stored, Consumer<List<String>> guard) {
+    return read(stored, DeclaredType.ANY, "value", guard);
   }
 
   public Object readEvent(byte[] stored) {
