@@ -371,6 +371,8 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <!-- the Javadoc of the other modules is not at the project's url -->
+            <detectOfflineLinks>false</detectOfflineLinks>
           </configuration>
           <executions>
             <execution>
@@ -737,7 +739,34 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn deploy -P release: with the jars of sources and Javadoc, and a bill of materials (CycloneDX) -->
+    <!-- .ci/build-site: the Javadoc of all public packages, in target/reports/apidocs -->
+    <profile>
+      <id>javadoc</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <configuration>
+                <doctitle>Supervised ${project.version}</doctitle>
+                <windowtitle>Supervised</windowtitle>
+                <bottom>Apache License, Version 2.0</bottom>
+                <!-- uses the class path, because only api is a module -->
+                <legacyMode>true</legacyMode>
+                <sourceFileExcludes>
+                  <exclude>module-info.java</exclude>
+                  <exclude>io/supervised/cdi/**</exclude>
+                  <exclude>io/supervised/engine/**</exclude>
+                  <exclude>io/supervised/launcher/**</exclude>
+                  <exclude>**/*_$*.java</exclude>
+                </sourceFileExcludes>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- .ci/build-release: with the licence in each jar, the jars of sources and Javadoc, and a bill of materials (CycloneDX) -->
     <profile>
       <id>release</id>
       <modules>
@@ -745,6 +774,40 @@
       </modules>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licence</id>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <phase>process-resources</phase>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                        <include>NOTICE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <archive>
+                <manifest>
+                  <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                </manifest>
+              </archive>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>

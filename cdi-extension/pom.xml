@@ -412,6 +412,7 @@
                     <Automatic-Module-Name>io.supervised.all</Automatic-Module-Name>
                     <Multi-Release>true</Multi-Release>
                     <Main-Class>io.supervised.engine.admin.AdminCommand</Main-Class>
+                    <Implementation-Title>${project.name}</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Dependencies>jdk.unsupported, jdk.httpserver, jdk.jfr optional</Dependencies>
                   </manifestEntries>

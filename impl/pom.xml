@@ -307,6 +307,12 @@
                   </includes>
                 </filter>
               </filters>
+              <transformers>
+                <!-- a release has our notice and that of Jackson -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+              </transformers>
             </configuration>
           </execution>
         </executions>
