@@ -1,5 +1,7 @@
 package com.example.programs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.supervised.Entities;
 import io.supervised.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,7 +47,9 @@ class LibraryServicesTest extends Programs {
   }
 
   private void buyWith(Shop shop, ToLongFunction<String> prices) throws Exception {
-    inConflict(() -> shop.buy(payer, payee, prices), () -> prices.applyAsLong("cake"));
+    inConflict(
+        () -> shop.buy(payer, payee, prices),
+        () -> assertThat(prices.applyAsLong("cake")).isEqualTo(10));
 
     assertMoved(10);
   }
