@@ -127,20 +127,21 @@ class DueBacklogTest {
   }
 
   @Test
-  void a_burst_of_slow_reminders_that_fits_runs_at_once_beyond_max_active()
-      throws InterruptedException {
+  void a_burst_of_slow_reminders_that_fits_runs_at_once_beyond_max_active() {
     try (Application app = Application.start(TestPorts.draw(), Map.of(), Download.class)) {
       ClusterSupervisor node = app.supervisor();
       LongStream.range(0, Download.ALL_RUNNING.getCount())
           .forEach(id -> node.entities(Download.class).get(id).plan());
       await().atMost(SOON).until(() -> node.countChildren() == 0);
-      System.gc(); // the garbage of earlier tests would count as a full heap
 
       DeliveryControl.probe(node)
           .orElseThrow()
           .useClock(Clock.offset(Clock.systemUTC(), Duration.ofHours(1)));
 
-      assertThat(Download.ALL_RUNNING.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      await().atMost(SOON).until(() -> {
+        System.gc(); // the garbage of earlier and concurrent tests would count as a full heap
+        return Download.ALL_RUNNING.await(1, TimeUnit.SECONDS);
+      });
     }
   }
 }
