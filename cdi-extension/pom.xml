@@ -15,6 +15,8 @@
   <properties>
     <!-- the tests wait for nodes most of the time, and containers of one JVM share static state -->
     <forkCount>2</forkCount>
+    <!-- earlier tests leave about 120 MB in use, and a node paces its work unless half of the heap is free -->
+    <test.heap>384m</test.heap>
   </properties>
 
   <dependencies>
