@@ -6,6 +6,7 @@ import io.supervised.Entities;
 import io.supervised.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import org.example.rates.Services;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,22 @@ class LibraryServicesTest extends Programs {
       long cents = prices.applyAsLong("tea");
       accounts.get(payer).withdraw(cents);
       accounts.get(payee).deposit(cents);
+    }
+
+    @UnitOfWork
+    public void pay(String payer, String payee, LongConsumer meter) {
+      meter.accept(10);
+      accounts.get(payer).withdraw(10);
+      accounts.get(payee).deposit(10);
+    }
+
+    @UnitOfWork
+    public void payUnderLock(String payer, String payee, LongConsumer meter) {
+      synchronized (meter) {
+        meter.accept(10);
+      }
+      accounts.get(payer).withdraw(10);
+      accounts.get(payee).deposit(10);
     }
   }
 
@@ -44,6 +61,38 @@ class LibraryServicesTest extends Programs {
   @Test
   void a_service_evicts_from_its_cache_and_reuses_a_buffer(Shop shop) throws Exception {
     buyWith(shop, Services.load(Services.Catalog.class));
+  }
+
+  @Test
+  void a_service_draws_from_its_pool(Shop shop) throws Exception {
+    buyWith(shop, Services.load(Services.Offers.class));
+  }
+
+  @Test
+  void a_service_asks_its_servers_in_turn(Shop shop) throws Exception {
+    buyWith(shop, Services.load(Services.Balancer.class));
+  }
+
+  @Test
+  void a_unit_records_statistics(Shop shop) throws Exception {
+    LongConsumer meter = Services.load(Services.Meter.class);
+
+    inConflict(() -> shop.pay(payer, payee, meter), () -> meter.accept(1));
+
+    assertMoved(10);
+  }
+
+  @Test
+  void a_unit_records_statistics_under_its_own_lock(Shop shop) throws Exception {
+    LongConsumer meter = Services.load(Services.PlainMeter.class);
+
+    inConflict(() -> shop.payUnderLock(payer, payee, meter), () -> {
+      synchronized (meter) {
+        meter.accept(1);
+      }
+    });
+
+    assertMoved(10);
   }
 
   private void buyWith(Shop shop, ToLongFunction<String> prices) throws Exception {

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 
-/** Thread-safe services of a library, which give a price for an item. */
+/** Shared services of a library. Most give a price for an item. */
 public final class Services {
 
   private Services() {}
@@ -102,6 +103,40 @@ public final class Services {
     }
   }
 
+  /** Asks its servers in turn. */
+  public static class Balancer implements ToLongFunction<String> {
+    private final long[] pricesOfServers = {10, 10, 10};
+    private int turn;
+
+    @Override
+    public synchronized long applyAsLong(String item) {
+      turn = (turn + 1) % pricesOfServers.length;
+      return pricesOfServers[turn];
+    }
+  }
+
+  /** Statistics, which their users count with a method that returns nothing. */
+  public static class Meter implements LongConsumer {
+    private final AtomicLong total = new AtomicLong();
+    long samples;
+
+    @Override
+    public synchronized void accept(long value) {
+      samples++;
+      total.addAndGet(value);
+    }
+  }
+
+  /** The same without a lock of its own, so its users must hold one. */
+  public static class PlainMeter implements LongConsumer {
+    long total;
+
+    @Override
+    public void accept(long value) {
+      total += value;
+    }
+  }
+
   /** Gives another price each time, so a repeated unit would be wrong. */
   public static class Auction implements ToLongFunction<String> {
     private long price;
@@ -115,9 +150,9 @@ public final class Services {
 
   /** Creates a service from a copy of its class, which is in another archive than the tests. */
   @SuppressWarnings("unchecked")
-  public static ToLongFunction<String> load(Class<? extends ToLongFunction<String>> type)
+  public static <T> T load(Class<? extends T> type)
       throws IOException, ReflectiveOperationException {
-    return (ToLongFunction<String>) new Archive().copy(type).getConstructor().newInstance();
+    return (T) new Archive().copy(type).getConstructor().newInstance();
   }
 
   private static final class Archive extends ClassLoader {

@@ -1,7 +1,6 @@
 package io.supervised.cdi.hazard;
 
 import io.supervised.engine.base.stub.Declarations;
-import io.supervised.engine.base.stub.Feedback;
 import io.supervised.engine.base.stub.MemberUse;
 import io.supervised.engine.base.stub.MemberUse.Kind;
 import io.supervised.engine.base.stub.MemberUse.Step;
@@ -36,7 +35,6 @@ final class ClassFiles {
   private final Map<Class<?>, List<Instruction>> candidates = new HashMap<>();
   private final Map<List<Object>, Class<?>> types = new HashMap<>();
   private final Map<Executable, CallContract> contracts = new HashMap<>();
-  private final Map<Class<?>, Map<String, Set<Integer>>> feedback = new HashMap<>();
 
   /** A use in the code of its host. It has an identity, because equal ones can stand in different methods. */
   static final class Instruction {
@@ -187,27 +185,6 @@ final class ClassFiles {
   static boolean takesLocks(Class<?> type) {
     return new ClassFiles()
         .read(type).values().stream().flatMap(List::stream).anyMatch(each -> each.locks);
-  }
-
-  boolean takesLock(Executable method) {
-    return codeOf(method).stream().flatMap(List::stream).anyMatch(each -> each.locks);
-  }
-
-  /** Whether an instruction of a method is a change with {@link Feedback}. True if the class file is unreadable. */
-  boolean feedsBack(Executable method, Instruction at) {
-    Set<Integer> changes = feedback
-        .computeIfAbsent(method.getDeclaringClass(), ClassFiles::readFeedback)
-        .get(CallGraph.signature(method));
-    return changes == null || changes.contains(at.step.index());
-  }
-
-  private static Map<String, Set<Integer>> readFeedback(Class<?> type) {
-    try {
-      return Feedback.read(type);
-    } catch (IOException unreadable) {
-      HazardLog.LOG.debugf(unreadable, "the code of %s cannot be followed", type);
-      return Map.of();
-    }
   }
 
   private Map<String, List<Instruction>> read(Class<?> type) {

@@ -200,7 +200,7 @@ final class ContractCalls {
         model.act(result, Action.ADVANCE, Object.class);
         callBack(new Hook(result, type), changes);
         if (changes) {
-          model.change(result, type, values, call.writer());
+          model.change(result, type, values, call.locks());
         }
         supplied.add(result);
         return;
@@ -221,7 +221,7 @@ final class ContractCalls {
       for (Action action : operand.actions()) {
         if (action == Action.CHANGE) {
           model.change(
-              node, operand.type(), holds(operand, node) ? values : List.of(), call.writer());
+              node, operand.type(), holds(operand, node) ? values : List.of(), call.locks());
         } else if (action == Action.REORDER) {
           // A map under a lock belongs to all threads, and so does its order.
           if (!call.locks()) {

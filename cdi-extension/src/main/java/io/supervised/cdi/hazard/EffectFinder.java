@@ -4,7 +4,6 @@ import io.supervised.cdi.hazard.ClassFiles.Instruction;
 import io.supervised.cdi.hazard.ExistingObjects.Wrapper;
 import io.supervised.cdi.hazard.ObjectModel.Node;
 import io.supervised.cdi.hazard.ObjectModel.Origin;
-import io.supervised.cdi.hazard.ObjectModel.Writer;
 import io.supervised.cdi.hazard.Route.Action;
 import io.supervised.cdi.hazard.Route.Sighting;
 import io.supervised.cdi.hazard.Worklist.Cell;
@@ -80,10 +79,6 @@ final class EffectFinder {
       return with(others);
     }
 
-    Writer writer() {
-      return new Writer(locks(), frame.changesInternally(at));
-    }
-
     boolean locks() {
       return at.locks || frame.mode.locked();
     }
@@ -99,9 +94,9 @@ final class EffectFinder {
    * @param inQuery whether it runs within a method of a library that {@link ChildChanges} takes for a query
    * @param locked whether it is code of a library that was called in a method which takes a lock
    */
-  private record Mode(boolean inQuery, Purpose purpose, boolean locked) {
+  private record Mode(boolean inQuery, boolean locked) {
 
-    static final Mode PLAIN = new Mode(false, Purpose.COMMAND, false);
+    static final Mode PLAIN = new Mode(false, false);
   }
 
   /** The runs of a method on one receiver or from one call, or the runs of a function. */
@@ -130,16 +125,6 @@ final class EffectFinder {
     /** The key of a parameter is its number, and that of an instruction's result is its step. */
     Cell<Node> cell(Object key) {
       return cells.computeIfAbsent(key, first -> work.cell());
-    }
-
-    private boolean changesInternally(Instruction at) {
-      return mode.purpose() == Purpose.INTERNAL
-          || (mode.purpose() == Purpose.RESULT && !feedsBack(at));
-    }
-
-    /** A function returns the result of its only instruction. */
-    private boolean feedsBack(Instruction at) {
-      return method == null || files.feedsBack(method, at);
     }
 
     private Frame start() {
@@ -366,10 +351,10 @@ final class EffectFinder {
     List<Node> stored = model.ofType(values, field.getType());
     boolean ofInstance = !Modifier.isStatic(field.getModifiers());
     for (Node owner : model.ofType(owners, field.getDeclaringClass())) {
-      model.write(owner, field, stored, call.writer());
+      model.write(owner, field, stored, call.locks());
       if (owner.origin == Origin.UNKNOWN && ofInstance && child == null) {
         // A bean may have got the same object from the caller.
-        parameters.forEach(argument -> model.write(argument, field, List.of(), call.writer()));
+        parameters.forEach(argument -> model.write(argument, field, List.of(), call.locks()));
       }
       if (child != null && ofInstance && call.frame().method instanceof Method) {
         child.assigns(field, owner.origin == Origin.CREATED, call.inQuery());
@@ -413,7 +398,7 @@ final class EffectFinder {
       if (call.at().step.member().equals("get")) {
         elements.addAll(model.elementsOf(array));
       } else if (call.operands().size() == 3) {
-        model.change(array, Object[].class, call.operands().get(2), call.writer());
+        model.change(array, Object[].class, call.operands().get(2), call.locks());
       }
     }
     return elements;
@@ -442,12 +427,7 @@ final class EffectFinder {
     Class<?> type = lambda.function();
     Node function = model.node(Origin.FUNCTION, List.of(lambda, key), type);
     Frame frame = functions.computeIfAbsent(
-        function,
-        first -> new Frame(
-            null,
-            List.of(lambda),
-            new Mode(false, isOwn(lambda.host) ? Purpose.COMMAND : Purpose.INTERNAL, false),
-            0));
+        function, first -> new Frame(null, List.of(lambda), Mode.PLAIN, 0));
     IntStream.range(0, captured.size()).forEach(at -> frame.cell(at).addAll(captured.get(at)));
     return function;
   }
@@ -550,12 +530,12 @@ final class EffectFinder {
     }
     boolean inQuery =
         child != null && (call.inQuery() || (!isOwn(type) && ChildChanges.isQuery(method)));
-    int depth = isOwn(type) ? 0 : call.frame().depth + (Purpose.isBridge(method) ? 0 : 1);
-    Purpose purpose = call.frame()
-        .mode
-        .purpose()
-        .ofCallee(method, depth, () -> call.frame().feedsBack(call.at()), files);
-    Mode mode = new Mode(inQuery, purpose, !isOwn(type) && call.locks());
+    boolean bridge = method instanceof Method named && named.isBridge();
+    int depth = isOwn(type) ? 0 : call.frame().depth + (bridge ? 0 : 1);
+    if (depth == 1 && ClassFiles.hasReceiver(method) && ObjectKinds.advancesCursor(method)) {
+      call.operands().get(0).forEach(node -> model.act(node, Action.DRAW, type));
+    }
+    Mode mode = new Mode(inQuery, !isOwn(type) && call.locks());
     return enter(method, context, mode, depth, call.operands())
         .orElseGet(() -> cannotFollow(call, method));
   }

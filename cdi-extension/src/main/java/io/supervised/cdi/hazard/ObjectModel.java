@@ -49,19 +49,6 @@ final class ObjectModel {
   /** An object that the JDK may call back through an interface. */
   record Hook(Node target, Class<?> type) {}
 
-  /**
-   * The code that makes a change.
-   *
-   * @param locks whether its method takes a lock
-   * @param internal see {@link Effect}
-   */
-  record Writer(boolean locks, boolean internal) {
-
-    Effect effect(Class<?> owner, @Nullable Field field) {
-      return new Effect(locks ? Action.CHANGE_UNDER_LOCK : Action.CHANGE, owner, field, internal);
-    }
-  }
-
   /** Some objects that the analysis does not tell apart. */
   final class Node {
     final Origin origin;
@@ -205,11 +192,11 @@ final class ObjectModel {
     return holderOfFields(owner).anyField.get();
   }
 
-  void write(Node owner, Field field, Collection<Node> values, Writer writer) {
+  void write(Node owner, Field field, Collection<Node> values, boolean locks) {
     Node holder = holderOfFields(owner);
     fieldOf(holder, field).addAll(values);
     holder.anyField.addAll(values);
-    add(owner, writer.effect(field.getDeclaringClass(), field));
+    add(owner, changeOf(locks, field.getDeclaringClass(), field));
   }
 
   private Node holderOfFields(Node owner) {
@@ -255,13 +242,13 @@ final class ObjectModel {
   }
 
   /** Changes the content of a container that is known as a {@code type}, and of all that it is a view of. */
-  void change(Node container, Class<?> type, Collection<Node> stored, Writer writer) {
+  void change(Node container, Class<?> type, Collection<Node> stored, boolean locks) {
     for (Node each : withSources(container)) {
       (each.isOutside() ? unknown : each).elements.addAll(stored);
       if (ObjectKinds.hasContent(type)) {
         add(
             each,
-            writer.effect(each.equals(container) && !type.isArray() ? type : Object.class, null));
+            changeOf(locks, each.equals(container) && !type.isArray() ? type : Object.class, null));
       }
     }
   }
@@ -271,7 +258,7 @@ final class ObjectModel {
   }
 
   void act(Node node, Action action, Class<?> type) {
-    add(node, new Effect(action, type, null, false));
+    add(node, new Effect(action, type, null));
   }
 
   private static void add(Node node, Effect effect) {
@@ -337,5 +324,9 @@ final class ObjectModel {
       List<Route> all, Map<Route, List<Route>> previous, Predicate<Route> goal) {
     return CallGraph.closure(
         all.stream().filter(goal), route -> previous.getOrDefault(route, List.of()).stream());
+  }
+
+  private static Effect changeOf(boolean locks, Class<?> owner, @Nullable Field field) {
+    return new Effect(locks ? Action.CHANGE_UNDER_LOCK : Action.CHANGE, owner, field);
   }
 }

@@ -27,17 +27,15 @@ public final class Route {
     /** Advances the object, if it is a cursor. */
     ADVANCE,
     REWIND,
+    /** The application calls a library's method such as {@code next()}, whose code is followed. */
+    DRAW,
     /** Passes the object to code that cannot be followed, and that may thus change all within it. */
     EXPOSE,
     EXPOSE_UNDER_LOCK
   }
 
-  /**
-   * An action on a field of an instance of the owner, or on its content if the field is null.
-   *
-   * @param internal whether a library does it for its own purposes, as when a query fills a cache
-   */
-  record Effect(Action action, Class<?> owner, @Nullable Field field, boolean internal) {}
+  /** An action on a field of an instance of the owner, or on its content if the field is null. */
+  record Effect(Action action, Class<?> owner, @Nullable Field field) {}
 
   /** A class whose instance was found on the route with these steps. */
   public record Sighting(List<Object> steps, Class<?> type) {}
@@ -86,16 +84,17 @@ public final class Route {
     return effects.stream().anyMatch(effect -> effect.owner().isInstance(object));
   }
 
-  /** Whether the method can do that to a field of an object, or to its content if the field is null. */
-  public boolean can(Action action, Object object, @Nullable Field field) {
-    return can(action, object, field, true);
+  /** Whether the method can {@link Action#DRAW} from an instance of a class. */
+  public boolean drawsFrom(Class<?> type) {
+    return effects.stream()
+        .anyMatch(
+            effect -> effect.action() == Action.DRAW && effect.owner().isAssignableFrom(type));
   }
 
-  /** As {@link #can(Action, Object, Field)}, with or without what libraries do for their own purposes. */
-  public boolean can(Action action, Object object, @Nullable Field field, boolean withInternal) {
+  /** Whether the method can do that to a field of an object, or to its content if the field is null. */
+  public boolean can(Action action, Object object, @Nullable Field field) {
     for (Effect effect : effects) {
       if (effect.action() == action
-          && (withInternal || !effect.internal())
           && (field == null ? effect.field() == null : field.equals(effect.field()))
           && effect.owner().isInstance(object)) {
         return true;

@@ -18,15 +18,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects what a method can change in its arguments: the parts that its code writes, and all within an object that it
- * exposes to other code. It omits the resources of libraries, and what their thread-safe objects change for their own
- * purposes, because those fill their caches and counters whenever they are used. It lists the classes of all that it
- * omits in this way. Not thread-safe.
+ * exposes to other code. It omits the resources and thread-safe objects of libraries, because those change their
+ * caches, pools and counters whenever they are used. It lists the classes of all that it omits in this way. Not
+ * thread-safe.
  */
 final class ArgumentSelection implements ObjectSnapshot.Selection {
 
@@ -56,7 +55,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
    * @param locked whether it is exposed in a method that takes a lock
    * @param outermost the first class on the way that is not the application's; null if the application owns the object
    * @param inService whether it lies within a thread-safe object of another archive, with no object of the application
-   *     or its model in between
+   *     in between
    */
   private record Position(
       @Nullable Route route,
@@ -116,7 +115,7 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
                     && (type.isHidden() || type.isAnonymousClass() || type.isRecord())));
   }
 
-  boolean isOfLibrary(Class<?> type) {
+  private boolean isOfLibrary(Class<?> type) {
     return !type.isArray() && !ObjectKinds.isOfJdk(type) && !isOwn(type);
   }
 
@@ -125,20 +124,15 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     return ObjectKinds.isThreadSafe(type) || (isOfLibrary(type) && ObjectKinds.takesLocks(type));
   }
 
-  /** Leaves a part unchecked if it belongs to a thread-safe object of another archive, and has changed as a cache does. */
-  boolean excusesAsCache(Part part) {
-    Position position = (Position) part.place().source();
-    Class<?> type = part.place().object().getClass();
-    if (!isOfService(position, type) || !part.asCache().getAsBoolean()) {
-      return false;
-    }
-    leaveUnchecked(position, type);
-    return true;
+  /** Whether a part belongs to an object of another archive. */
+  boolean isForeign(Part part) {
+    return ownerOf((Position) part.place().source(), part.place().object().getClass())
+        != Owner.APPLICATION;
   }
 
-  /** Whether a part is a queue within a thread-safe object of another archive, which may be a pool of that object. */
-  static boolean isQueueOfService(Part part) {
-    return ((Position) part.place().source()).inService() && part.place().object() instanceof Queue;
+  /** Lists a part that has changed, but is neither reset nor refused. */
+  void leaveUnchecked(Part part) {
+    leaveUnchecked((Position) part.place().source(), part.place().object().getClass());
   }
 
   /** The application's own containers have their elements in fields, and may load them when they are read. */
@@ -197,19 +191,21 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     } else if (position.owner() == Owner.LIBRARY || !isOfLibrary(type)) {
       return position.owner();
     }
-    return DataClasses.contains(type) ? Owner.MODEL : Owner.LIBRARY;
-  }
-
-  private boolean beginsService(Position position, Class<?> type) {
-    return isThreadSafe(type) && ownerOf(position, type) != Owner.APPLICATION;
+    if (!DataClasses.contains(type)) {
+      return Owner.LIBRARY;
+    }
+    // Earlier releases refuse to repeat a unit that draws from such an object, so no program relies
+    // on that.
+    Route route = position.route();
+    return route != null && !position.inService() && route.drawsFrom(type)
+        ? Owner.APPLICATION
+        : Owner.MODEL;
   }
 
   private boolean isOfService(Position position, Class<?> type) {
-    Owner owner = ownerOf(position, type);
-    boolean ownObject = owner == Owner.APPLICATION
-        ? application.contains(type)
-        : owner == Owner.MODEL && isOfLibrary(type);
-    return (position.inService() && !ownObject) || beginsService(position, type);
+    return position.inService()
+        ? !application.contains(type)
+        : isThreadSafe(type) && ownerOf(position, type) != Owner.APPLICATION;
   }
 
   private static boolean mayChange(Route route, Object object, @Nullable Field field) {
@@ -292,17 +288,15 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
     Position position = (Position) source;
     Class<?> type = object.getClass();
     Route route = position.route();
-    boolean ofService = isOfService(position, type);
-    boolean ofModel = ownerOf(position, type) != Owner.LIBRARY;
-    boolean changes = route == null
-        ? !ofService || ofModel
-        : route.can(Action.CHANGE, object, field, !ofService)
-            || (field != null && !ofService && isOpaqueChange(route, object))
-            || route.can(Action.CHANGE_UNDER_LOCK, object, field, !ofService);
-    if (!changes && ofService && (route == null || mayChange(route, object, field))) {
-      leaveUnchecked(position, type);
+    boolean changes = route == null || mayChange(route, object, field);
+    if (isOfService(position, type)) {
+      if (changes) {
+        leaveUnchecked(position, type);
+      }
+      return false;
     }
-    return changes && isAccessible(position, type, field);
+    return (changes || (route != null && field != null && isOpaqueChange(route, object)))
+        && isAccessible(position, type, field);
   }
 
   @Override

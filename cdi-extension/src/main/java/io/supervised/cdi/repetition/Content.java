@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.EventObject;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -128,24 +127,6 @@ record Content(Object state, @Nullable Runnable reset) {
     }
     Content now = of(object, elementsOf(object));
     return now == null || !Objects.deepEquals(state, now.state);
-  }
-
-  /** Whether the object of this content is a map that has only gained or evicted entries, or a reference that was empty. */
-  boolean hasChangedAsCache(Object object) {
-    if (!(state instanceof Object[] before)) {
-      return false;
-    } else if (!(object instanceof Map)) {
-      return object instanceof AtomicReference && before[0] == null;
-    }
-    Object[] now = elementsOf(object); // a lookup could reorder the map without its lock
-    if (before.length % 2 != 0 || now.length % 2 != 0 || now.length < before.length) {
-      return false;
-    }
-    Map<Object, Object> earlier = new HashMap<>();
-    refill(earlier, before);
-    return IntStream.range(0, now.length / 2)
-        .allMatch(at ->
-            isSame(earlier.getOrDefault(now[2 * at], now[2 * at + 1]), now[2 * at + 1]));
   }
 
   static Object[] elementsOf(Object object) {

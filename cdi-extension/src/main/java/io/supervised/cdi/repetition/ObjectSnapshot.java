@@ -106,19 +106,12 @@ public final class ObjectSnapshot {
    * One remembered field, or the content if that is null.
    *
    * @param reset null if it can only be compared
-   * @param asCache whether it was null, or is a map that has only gained or evicted entries
    */
   record Part(
       Place place,
       @Nullable Field field,
       BooleanSupplier changed,
-      @Nullable Runnable reset,
-      BooleanSupplier asCache) {
-
-    Part(Place place, @Nullable Field field, BooleanSupplier changed, @Nullable Runnable reset) {
-      this(place, field, changed, reset, () -> false);
-    }
-  }
+      @Nullable Runnable reset) {}
 
   private final Selection selection;
   private final Map<Object, Set<Object>> seen = new HashMap<>();
@@ -273,17 +266,13 @@ public final class ObjectSnapshot {
       omitted.addValue(value);
     } else {
       parts.add(new Part(
-          place,
-          field,
-          () -> !Content.isSame(value, ObjectPath.valueOf(field, owner)),
-          () -> {
+          place, field, () -> !Content.isSame(value, ObjectPath.valueOf(field, owner)), () -> {
             try {
               field.set(owner, value);
             } catch (IllegalAccessException impossible) {
               throw new IllegalStateException(impossible);
             }
-          },
-          () -> value == null));
+          }));
     }
   }
 
@@ -293,12 +282,7 @@ public final class ObjectSnapshot {
     if (content == null) {
       return;
     } else if (selection.hasRoom(place.source())) {
-      parts.add(new Part(
-          place,
-          null,
-          () -> content.hasChangedIn(object),
-          content.reset(),
-          () -> content.hasChangedAsCache(object)));
+      parts.add(new Part(place, null, () -> content.hasChangedIn(object), content.reset()));
     } else {
       omitted.addState(content.state());
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -166,7 +167,9 @@ final class OriginalArguments implements AutoCloseable {
       return;
     }
     for (Part input : recording.snapshot.inputs) {
-      if (!input.changed().getAsBoolean() || ArgumentSelection.isQueueOfService(input)) {
+      // The queue of a library may be a pool.
+      if (!input.changed().getAsBoolean()
+          || (input.place().object() instanceof Queue && recording.selection.isForeign(input))) {
         continue;
       } else if (!ArgumentSelection.isExposed(input)) {
         throw consumed(typeOf(input));
@@ -200,18 +203,18 @@ final class OriginalArguments implements AutoCloseable {
     boolean anyReset = false;
     for (Part part : changed) {
       boolean byTwoThreads = requireNonNull(uses.get(new PartKey(part))).byTwoThreads;
-      if (requireNonNull(recording).selection.excusesAsCache(part)) {
-        continue;
-      }
-      // The immutable object of a library may cache its hash code or a view in a plain field.
-      if (!canReset(part) || (byTwoThreads && !recording.isFieldOfLibrary(part))) {
+      ArgumentSelection selection = requireNonNull(recording).selection;
+      boolean shared = byTwoThreads || !canReset(part);
+      if (shared && selection.isForeign(part)) {
+        selection.leaveUnchecked(part);
+      } else if (shared) {
         hazards
             .get()
             .report(
                 method,
                 RepetitionLog.LOG.sharedArgumentChanged(
                     RepetitionLog.nameOf(method), typeOf(part)));
-      } else if (!byTwoThreads && part.changed().getAsBoolean()) {
+      } else if (part.changed().getAsBoolean()) {
         reset(part);
         anyReset = true;
         if (ArgumentSelection.isExposed(part)) {
@@ -300,7 +303,7 @@ final class OriginalArguments implements AutoCloseable {
     /** Refuses the repetition if code that cannot be followed may have made a change which cannot be undone. */
     void checkExposed(List<Part> changed) {
       for (Part part : changed) {
-        if (!canReset(part)) {
+        if (!canReset(part) && !selection.isForeign(part)) {
           throw RepetitionLog.LOG.exposedArgumentChanged(
               RepetitionLog.nameOf(method), "the " + typeOf(part));
         }
@@ -345,10 +348,6 @@ final class OriginalArguments implements AutoCloseable {
       if (call != null && call.owns(bean)) {
         instance = bean;
       }
-    }
-
-    boolean isFieldOfLibrary(Part part) {
-      return part.field() != null && selection.isOfLibrary(part.field().getDeclaringClass());
     }
 
     /** Refuses the repetition if an object beyond the sample has brought code that changes more than was recorded. */

@@ -348,6 +348,18 @@ record GeneratedUnit(
     return choices.get(random.nextInt(choices.size()));
   }
 
+  /**
+   * Whether the unit changes an object of a library that other threads may use, which the node can only warn of. The
+   * tickets of a library count as the application's, because the unit calls their {@code next()}.
+   */
+  boolean changesSharedObjectOfLibrary() {
+    boolean ofLibrary = !model.startsWith("shop.");
+    if (holder.ownChanges().contains(action)) {
+      return holder.type().startsWith("Ledger") || (ofLibrary && holder.type().equals("Journal"));
+    }
+    return ofLibrary && holder.isThreadSafe();
+  }
+
   /** The node resets the collection of a library through its methods, and a shelf cannot add. */
   boolean emptiesShelfOfLibrary() {
     return holder.ownChanges().contains(action)

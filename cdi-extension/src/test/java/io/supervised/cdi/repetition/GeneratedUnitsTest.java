@@ -8,6 +8,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.cdi.Application;
 import io.supervised.engine.child.unit.UnitConflictException;
 import io.supervised.engine.feature.unit.UnitScope;
+import io.supervised.engine.testing.LogCapture;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -133,13 +134,23 @@ public class GeneratedUnitsTest {
 
   @ParameterizedTest
   @MethodSource("changing")
-  void a_conflict_changes_no_result_or_fails_the_call_without_effect(GeneratedUnit unit) {
+  void a_conflict_changes_no_result_unnoticed(GeneratedUnit unit) {
     Run calm = new Run(unit, "calm");
     Object expected = calm.call();
     Run disturbed = new Run(unit, "disturbed");
 
     BEFORE_CONFLICT.set(new Thread());
-    if (unit.holder().isThreadSafe() || unit.emptiesShelfOfLibrary()) {
+    if (unit.changesSharedObjectOfLibrary()) {
+      LogCapture log = new LogCapture();
+      try {
+        Throwable ofSecondChange = catchThrowable(disturbed::call);
+        assertThat(log.with("SUPV08623"))
+            .as("%s, which threw %s", unit, ofSecondChange)
+            .isNotEmpty();
+      } finally {
+        log.close();
+      }
+    } else if (unit.holder().isThreadSafe() || unit.emptiesShelfOfLibrary()) {
       assertThat(catchThrowable(disturbed::call))
           .as("%s", unit)
           .hasMessageMatching(unit.holder().isThreadSafe() ? "SUPV086(11|19).*" : "SUPV08610.*");

@@ -703,8 +703,7 @@ class OriginalArgumentsTest {
   void a_change_that_a_library_makes_under_the_lock_of_the_method_is_not_undone() {
     StatsAccumulator shared = new StatsAccumulator();
 
-    assertThatThrownBy(() -> repeat(() -> shared.add(2), "addUnderLock", shared))
-        .hasMessageStartingWith("SUPV08611");
+    assertWarns(() -> repeat(() -> shared.add(2), "addUnderLock", shared));
     assertThat(shared.count()).isEqualTo(2);
 
     ObjectNode unguarded = JsonNodeFactory.instance.objectNode().put("count", 1);
@@ -713,30 +712,29 @@ class OriginalArgumentsTest {
   }
 
   @Test
-  void a_strict_node_lets_a_library_fill_its_cache_but_not_replace_a_value() {
-    repeat("recall", Suppliers.memoize(() -> 7L));
-    AtomicLongMap<String> counts = AtomicLongMap.create(Map.of("tea", 1L));
-
-    assertThatThrownBy(() -> repeat("tally", counts)).hasMessageMatching("SUPV086(11|19).*");
-  }
-
-  @Test
-  void a_strict_node_lets_a_library_count_its_calls_but_not_raise_its_result() throws Exception {
-    repeat("price", Services.load(Services.Client.class));
-    repeat("price", Services.load(Services.Quotes.class));
+  void a_strict_node_only_warns_of_a_change_in_the_thread_safe_object_of_a_library()
+      throws Exception {
     ToLongFunction<String> auction = Services.load(Services.Auction.class);
 
-    assertThatThrownBy(() -> repeat("price", auction)).hasMessageStartingWith("SUPV08611");
+    assertWarns(() -> repeat("price", auction));
+    assertWarns(() -> repeat("recall", Suppliers.memoize(() -> 7L)));
+    assertWarns(() -> repeat("tally", AtomicLongMap.create(Map.of("tea", 1L))));
   }
 
   @Test
-  void only_a_strict_node_refuses_a_unit_that_has_taken_from_the_queue_of_a_library()
-      throws Exception {
-    ToLongFunction<String> offers = Services.load(Services.Offers.class);
+  void a_strict_node_refuses_the_same_change_in_an_object_of_the_application() {
+    assertThatThrownBy(() -> repeat("price", new Services.Auction()))
+        .hasMessageStartingWith("SUPV08611");
+  }
 
-    repeat(new Hazards(false), () -> {}, "price", offers);
-
-    assertThatThrownBy(() -> repeat("price", offers)).hasMessageStartingWith("SUPV08611");
+  private static void assertWarns(Runnable repetition) {
+    LogCapture log = new LogCapture();
+    try {
+      repetition.run();
+      assertThat(log.with("SUPV08623")).isNotEmpty();
+    } finally {
+      log.close();
+    }
   }
 
   @Test
