@@ -17,6 +17,7 @@ import io.supervised.engine.registry.log.RegistryLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +61,9 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
 
   /** An entry that is followed by the state of its child. */
   private static final int WITH_STATE = 8;
+
+  /** Asks only for a reply. Each release refuses it, as it does any kind that it does not know. */
+  private static final int PROBE = 9;
 
   /** This node's entries in the data grid. Thread-safe; no method blocks. */
   public interface Replica {
@@ -288,7 +291,7 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   private void send(List<UUID> nodes, long id, byte[] frame) {
     for (UUID node : nodes) {
       SendQueue queue = node.equals(self) ? null : requests.computeIfAbsent(node, newQueue);
-      if (queue != null && (queue.isFull() || !queue.send(frame, inFlight.size() > 2))) {
+      if (queue != null && !queue.send(frame, inFlight.size() > 2)) {
         fail(id);
       }
     }
@@ -340,18 +343,27 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
   }
 
   /**
-   * A frame is lost if its connection is reset, so a write waits for at most two sweeps, unless its owners are still
-   * answering earlier ones. They are overloaded then, and a repetition would add to their load.
+   * A frame is lost if its connection is reset. An owner shows that by answering a later request first, so a silent one
+   * gets a probe. Silence alone may mean that either node is overloaded, and a repetition would add to the load.
    */
   private void sweep(long last) {
     sweepScheduled.set(false);
+    Map<UUID, Topology> silent = new HashMap<>();
     inFlight.forEach((id, write) -> {
-      if (id - last <= 0
-          && !write.awaitsOnly(node -> firstAnswered.getOrDefault(node, id) - id < 0)) {
-        fail(id);
+      for (UUID node : write.missing()) {
+        Long first = firstAnswered.get(node);
+        if (first == null) {
+          silent.put(node, write.topology);
+        } else if (id - last <= 0 && first - id > 0) {
+          fail(id);
+        }
       }
     });
     firstAnswered.clear();
+    silent.forEach((node, topology) -> {
+      long id = ids.incrementAndGet();
+      send(List.of(node), id, request(PROBE, id, topology, "", new byte[0]));
+    });
     if (!inFlight.isEmpty()) {
       scheduleSweep();
     }
@@ -372,8 +384,8 @@ public final class DirectWrites implements CommitTargets.Owners, FrameChannel.Re
       this.ended = ended;
     }
 
-    synchronized boolean awaitsOnly(Predicate<UUID> nodes) {
-      return missing.stream().allMatch(nodes);
+    synchronized List<UUID> missing() {
+      return List.copyOf(missing);
     }
 
     /** Returns whether all nodes have confirmed. */

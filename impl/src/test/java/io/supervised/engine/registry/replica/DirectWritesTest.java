@@ -192,16 +192,27 @@ class DirectWritesTest {
       grid.timers.remove().run();
     }
     assertThat(outcomes).containsExactly(true, true, true);
-
-    grid.timers.remove().run();
-    assertThat(outcomes).containsExactly(true, true, true, false);
   }
 
   @Test
-  void a_write_without_a_reply_ends_with_a_sweep_or_a_topology_change() {
+  void a_write_waits_for_a_silent_owner_while_the_topology_is_unchanged() {
     write(STATE);
-    while (outcomes.isEmpty()) {
+    for (int sweep = 0; sweep < 30; sweep++) {
       grid.timers.remove().run();
+    }
+    assertThat(outcomes).isEmpty();
+
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true);
+  }
+
+  @Test
+  void a_lost_write_ends_with_the_second_sweep_or_a_topology_change() {
+    write(STATE);
+    grid.network.clear();
+    for (int sweep = 0; sweep < 2; sweep++) {
+      grid.timers.remove().run();
+      grid.deliverAll();
     }
     write(STATE);
     grid.holder().writes.topologyChanged();
