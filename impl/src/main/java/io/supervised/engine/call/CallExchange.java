@@ -311,7 +311,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     if (beacon.replyRequested()) {
       session.send(new CallFrame.Beacon(false));
     } else {
-      outgoing.retry(); // calls may be waiting for the peer's clock reading
+      outgoing.retry(session.peer()); // calls may be waiting for the peer's clock reading
     }
   }
 

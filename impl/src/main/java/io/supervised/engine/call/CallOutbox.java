@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -27,9 +28,13 @@ import org.jspecify.annotations.Nullable;
  * refuses the rest of the stream. Once all calls of the stream are accounted for, the refused ones are resent to the
  * current host as a new stream. Therefore no call overtakes another, and a call that may have run is resent only if the
  * child can recognize the duplicate.
+ *
+ * <p>Under overload, the admission keeps calls unsent. A call that it allows to be sent takes the earlier ones along.
  */
 final class CallOutbox {
-  private static final Backoff BACKOFF = new Backoff(1, 20);
+  /** From its last delay on, the sweep retries the outbox. */
+  private static final Backoff BACKOFF = new Backoff(1, CallSweeper.INTERVAL_MILLIS);
+
   private static final int PROBE_MILLIS = 50;
 
   private final Shared shared;
@@ -42,7 +47,11 @@ final class CallOutbox {
   private boolean broken;
   private boolean probing; // one call at a time, until the host runs or keeps one
   private boolean backingOff;
-  private boolean starting; // the child is about to run, so the sweep ends the backoff
+  private @Nullable NodeId awaited; // the host in whose line it last was
+  private boolean
+      inTurn; // the sweep has ended the last backoff, and no call has been answered since
+  private long lastAllowed; // no call with a greater number may be sent yet
+  private long earliestExpiry;
   private OptionalLong probedAt = OptionalLong.empty(); // while the probe has no timer
   private long backoffMillis = BACKOFF.millis();
   private boolean retired;
@@ -56,6 +65,7 @@ final class CallOutbox {
    */
   record Shared(
       Map<String, CallOutbox> outboxes,
+      WaitingOutboxes waiting,
       CallStreams streams,
       LocalCallContext local,
       int capacity) {}
@@ -82,7 +92,12 @@ final class CallOutbox {
     }
     long number = shared.streams.nextNumber();
     lastDetached = call.asynchronous ? number : lastDetached;
-    if (waiting.isEmpty() && prepareSend()) {
+    call.number = number;
+    lastAllowed = call.isSendingAllowed() ? number : lastAllowed;
+    if (size() == 0 || call.earliestExpiry() - earliestExpiry < 0) {
+      earliestExpiry = call.earliestExpiry();
+    }
+    if (waiting.isEmpty() && number == lastAllowed && prepareSend()) {
       transmit(number, call);
     } else {
       waiting.put(number, call);
@@ -91,23 +106,32 @@ final class CallOutbox {
     return true;
   }
 
-  /** Retries the waiting calls after a change that may allow them to be sent. */
-  synchronized void retry() {
-    backingOff = false;
-    starting = false;
+  /** Sends a call that the admission has kept unsent. */
+  synchronized void onSendingAllowed(PendingCall call) {
+    lastAllowed = Math.max(lastAllowed, call.number);
     flush();
   }
 
-  /** A start usually reports its end first, so a timer for each would wake a thread in vain. */
-  synchronized void retryIfStarting() {
-    if (starting) {
+  /** Retries the waiting calls after a change that may allow them to be sent. */
+  synchronized void retry() {
+    endBackoff();
+    flush();
+  }
+
+  /** Retries the waiting calls when it is their turn among the {@link WaitingOutboxes}. */
+  synchronized void retryInTurn() {
+    if (backingOff) {
+      inTurn = Objects.equals(awaited, shared.streams.hostOf(child));
+      if (!inTurn) {
+        shared.waiting.onSuccess(awaited);
+      }
       retry();
     }
   }
 
   private void flush() {
     assert Thread.holdsLock(this);
-    while (!waiting.isEmpty() && prepareSend()) {
+    while (!waiting.isEmpty() && waiting.firstKey() <= lastAllowed && prepareSend()) {
       Map.Entry<Long, PendingCall> next = waiting.pollFirstEntry();
       transmit(next.getKey(), next.getValue());
     }
@@ -121,7 +145,7 @@ final class CallOutbox {
       limitProbe();
       return false;
     } else if (sent.isEmpty() && !beginStream()) {
-      backOff();
+      backOff(null, true);
       return false;
     }
     return true;
@@ -137,7 +161,7 @@ final class CallOutbox {
     if (!shared.streams.send(to, id, call, sent.firstKey() > lastDetached, expectMore)) {
       sent.remove(number);
       requeue(number, call);
-      backOff();
+      backOff(to, true);
     } else if (probing) {
       probedAt = OptionalLong.of(shared.local.now());
     }
@@ -188,20 +212,27 @@ final class CallOutbox {
     }
   }
 
-  private void awaitStartOrBackOff() {
-    if (shared.streams.isAboutToRunHere(child)) {
-      starting = true;
-      backingOff = true;
-    } else {
-      backOff();
+  /**
+   * Waits in the line of a host, which is null if the child has none.
+   *
+   * @param soon whether the first retries come before the next sweep, unless many outboxes wait
+   */
+  private void backOff(@Nullable NodeId next, boolean soon) {
+    if (backingOff) {
+      return;
+    }
+    backingOff = true;
+    awaited = next;
+    if (shared.waiting.add(next, this) && soon && backoffMillis < CallSweeper.INTERVAL_MILLIS) {
+      shared.local.scheduler().after(backoffMillis, this::retry);
+      backoffMillis = BACKOFF.following(backoffMillis);
     }
   }
 
-  private void backOff() {
-    if (!backingOff) {
-      backingOff = true;
-      shared.local.scheduler().after(backoffMillis, this::retry);
-      backoffMillis = BACKOFF.following(backoffMillis);
+  private void endBackoff() {
+    if (backingOff) {
+      backingOff = false;
+      shared.waiting.remove(awaited, this);
     }
   }
 
@@ -218,6 +249,10 @@ final class CallOutbox {
       if (call != null) {
         backoffMillis = BACKOFF.millis();
         probing = false;
+        if (inTurn) {
+          inTurn = false;
+          shared.waiting.onSuccess(awaited);
+        }
         advanceStream();
       }
     }
@@ -311,8 +346,13 @@ final class CallOutbox {
 
   /** Ends the calls whose deadline has expired, and those that a broken stream may await in vain. */
   void expire(long now) {
-    List<Runnable> completions = new ArrayList<>();
+    List<Runnable> completions;
     synchronized (this) {
+      if (!broken && now - earliestExpiry < 0 && size() > 0) {
+        return;
+      }
+      completions = new ArrayList<>();
+      earliestExpiry = now + CallOptions.MAX_DURATION.toNanos();
       NodeId at = host;
       expire(waiting, now, call -> shared.local.outcomes().timedOut(call, null), completions);
       boolean abandoned = broken && abandonCallsFromBeforeEviction(completions);
@@ -355,6 +395,8 @@ final class CallOutbox {
           boolean late = call.isExpired(now, broken);
           if (late) {
             completions.add(() -> call.complete(outcome.apply(call)));
+          } else if (call.earliestExpiry() - earliestExpiry < 0) {
+            earliestExpiry = call.earliestExpiry();
           }
           return late;
         });
@@ -401,7 +443,7 @@ final class CallOutbox {
 
   /** Withdraws a call, unless it has been sent. */
   synchronized boolean withdraw(PendingCall call) {
-    boolean found = waiting.values().remove(call);
+    boolean found = waiting.remove(call.number, call);
     lastDetached = shared.streams.nextNumber(); // its caller continues
     retireIfEmpty();
     return found;
@@ -418,7 +460,8 @@ final class CallOutbox {
       shared.streams.sendSettled(refusing, stream);
       endAfterFailedStart(refusing);
       if (refusing.equals(shared.streams.hostOf(child))) {
-        awaitStartOrBackOff();
+        // A start usually reports its end first, so a timer for each would wake a thread in vain.
+        backOff(refusing, !shared.streams.isAboutToRunHere(child));
       }
     }
     flush();
@@ -429,6 +472,7 @@ final class CallOutbox {
     assert Thread.holdsLock(this);
     if (waiting.isEmpty() && sent.isEmpty() && !retired) {
       retired = true;
+      endBackoff();
       endStream();
       shared.outboxes.remove(child, this);
     }

@@ -212,11 +212,13 @@ public record CallRouter(
         .whenComplete((outcome, never) ->
             callbacks.execute(() -> module.execute(() -> attempt.continueWith(() ->
                 CallSender.complete(result, () -> mapping.apply(resultOf(outcome, attempt)))))));
-    var unusedAtEnd = result.whenComplete((value, failed) -> {
+    // Not whenComplete, whose stage would wrap each failure in an exception with a stack trace.
+    var unusedAtEnd = result.handle((value, failed) -> {
       recordCompletion(timer, child, method, failed);
       if (result.isCancelled()) {
         sender.withdraw(call);
       }
+      return value;
     });
     return result;
   }

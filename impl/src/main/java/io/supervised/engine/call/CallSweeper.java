@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /** Runs a task about 50 times per second while it has work to do. Thread-safe. */
 final class CallSweeper {
 
-  private static final int INTERVAL_MILLIS = 20;
+  static final int INTERVAL_MILLIS = 20;
 
   private final Scheduler scheduler;
   private final BooleanSupplier work;

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +21,22 @@ final class EarlyCalls {
 
   private static final long TICK_MILLIS = 16;
 
+  /** Once this many calls have found no place among the starts in one tick, the later ones do not ask. */
+  private static final int MAX_MISSES = 16;
+
+  /** A call that does not ask for a place is still checked this often, because its child may have moved. */
+  private static final long MAX_UNCHECKED_MILLIS = 1_000;
+
   /** A call that is held. */
-  @FunctionalInterface
   interface Held {
     /**
      * Dispatches or refuses the call. Returns false instead if {@code mayWait} and its child is still about to start,
      * or if the node has too many starts to begin that one.
      */
     boolean release(boolean mayWait);
+
+    /** The time until its deadline. */
+    long nanosLeft();
   }
 
   private final Map<String, Line> lines = new ConcurrentHashMap<>();
@@ -66,8 +75,9 @@ final class EarlyCalls {
 
   /** Each line has a task of its own, so that a failure strands no other one. */
   private void tick() {
+    AtomicInteger misses = new AtomicInteger();
     for (Line line : takeTicking()) {
-      Batch.runAtEnd(line::tick);
+      Batch.runAtEnd(() -> line.tick(misses));
     }
   }
 
@@ -95,6 +105,7 @@ final class EarlyCalls {
     private boolean releasing;
     private long waitedMillis;
     private long nextCheckMillis = TICK_MILLIS;
+    private volatile long checkBelowNanosLeft = Long.MIN_VALUE;
 
     /** Whether another thread has asked for a release during this one, which may have looked at the child too early. */
     private boolean askedAgain;
@@ -106,18 +117,35 @@ final class EarlyCalls {
 
     /** False if the line has ended. */
     synchronized boolean add(Held call) {
+      checkBelowNanosLeft = Long.MAX_VALUE; // the call may pass the start limit
       return !calls.isEmpty() && calls.add(call);
     }
 
     /** A start that the holder cannot decide is not reported, so the line also checks with exponential backoff. */
-    void tick() {
+    void tick(AtomicInteger misses) {
       waitedMillis += TICK_MILLIS;
-      if (waitedMillis >= nextCheckMillis) {
+      if (waitedMillis > MAX_HOLD_MILLIS) {
+        askForPlace(misses);
+      } else if (waitedMillis >= nextCheckMillis) {
         nextCheckMillis = Math.min(2 * waitedMillis + TICK_MILLIS, MAX_HOLD_MILLIS);
         release(waitedMillis < MAX_HOLD_MILLIS);
       }
       if (first() != null) {
         awaitTick(this);
+      }
+    }
+
+    /** Only the start limit holds a call so long. It is checked more often as its deadline nears, to be refused in time. */
+    private void askForPlace(AtomicInteger misses) {
+      Held first = first();
+      long left = first == null ? 0 : first.nanosLeft();
+      if (misses.get() < MAX_MISSES
+          || waitedMillis >= nextCheckMillis
+          || left <= checkBelowNanosLeft) {
+        nextCheckMillis = waitedMillis + MAX_UNCHECKED_MILLIS;
+        checkBelowNanosLeft = left - left / 4;
+        release(false);
+        misses.addAndGet(first() == null ? 0 : 1);
       }
     }
 

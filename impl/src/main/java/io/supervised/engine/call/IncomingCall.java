@@ -123,6 +123,11 @@ final class IncomingCall implements Delivery, EarlyCalls.Held {
     return node.tryDispatch(this, mayWait && remote, remote);
   }
 
+  @Override
+  public long nanosLeft() {
+    return arrival.deadline() - node.local.now();
+  }
+
   void enqueueAt(Callee child) {
     assert bean == Object.class : "a call is enqueued once";
     if (arrival.method() == BeanMethods.PART_REQUEST) {

@@ -162,6 +162,7 @@ final class IncomingCalls {
   void onStartOutcome(String child) {
     local.admission().endStart(child);
     early.onStartOutcome(child);
+    earlyLocal.onStartOutcome(child);
   }
 
   /** Enqueues or refuses a call; false if it should wait for its child's start instead. */

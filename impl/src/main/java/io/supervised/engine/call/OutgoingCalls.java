@@ -26,6 +26,7 @@ final class OutgoingCalls {
   private final CallSweeper sweep;
 
   private final Map<String, CallOutbox> outboxes = new ConcurrentHashMap<>();
+  private final WaitingOutboxes waiting = new WaitingOutboxes();
   private final CallOutbox.Shared shared;
   private volatile boolean closed;
 
@@ -36,7 +37,7 @@ final class OutgoingCalls {
     this.outcomes = local.outcomes();
     this.streams = streams;
     this.sweep = new CallSweeper(local.scheduler(), sweep);
-    this.shared = new CallOutbox.Shared(outboxes, streams, local, capacity);
+    this.shared = new CallOutbox.Shared(outboxes, waiting, streams, local, capacity);
   }
 
   /** Whether calls from this node to the child are in flight. */
@@ -87,9 +88,29 @@ final class OutgoingCalls {
       // The caller of a one-way call sees no outcome.
       throw CallLog.LOG.lacksMemory(call.child(), cluster.nameOf(cluster.self()));
     }
-    String detail = IncomingCalls.detailOf(decision);
-    call.complete(outcomes.refused(call, cluster.self(), RefusalReason.OVERLOADED, detail));
+    call.complete(refusal(call, decision));
     return false;
+  }
+
+  private Outcome refusal(PendingCall call, Decision decision) {
+    String detail = IncomingCalls.detailOf(decision);
+    return outcomes.refused(call, cluster.self(), RefusalReason.OVERLOADED, detail);
+  }
+
+  private void sendAllowed(PendingCall call) {
+    CallOutbox outbox = outboxes.get(call.child());
+    if (outbox != null) {
+      outbox.onSendingAllowed(call);
+    }
+  }
+
+  private boolean refuseUnsent(PendingCall call) {
+    CallOutbox outbox = outboxes.get(call.child());
+    boolean withdrawn = outbox != null && outbox.withdraw(call);
+    if (withdrawn) {
+      call.complete(refusal(call, Decision.LACKS_TIME));
+    }
+    return withdrawn;
   }
 
   private void enqueue(PendingCall call) {
@@ -122,22 +143,25 @@ final class OutgoingCalls {
   }
 
   /**
-   * Ends expired calls, and calls that cannot be sent because of a restore or a lost quorum. Retries those whose child
-   * is starting.
+   * Ends expired calls, and calls that cannot be sent because of a restore or a lost quorum. Sends the waiting calls
+   * whose turn has come.
    */
   void sweep() {
-    local.admission().forgetIdleFlows();
+    local
+        .admission()
+        .releaseUnsent(
+            call -> sendAllowed((PendingCall) call), call -> refuseUnsent((PendingCall) call));
     boolean lost = cluster.hasLostQuorum();
     for (CallOutbox outbox : outboxes.values()) {
       outbox.expire(local.now());
       if (local.children().isPaused(outbox.child())) {
         outbox.failWaiting(call -> true, outcomes::restoring);
       }
-      outbox.retryIfStarting();
       if (lost) {
         outbox.failWaiting(call -> !call.isRepeatable(), outcomes::quorumLost);
       }
     }
+    waiting.takeDue().forEach(CallOutbox::retryInTurn);
   }
 
   void expire(String child, long now) {
@@ -155,9 +179,9 @@ final class OutgoingCalls {
     }
   }
 
-  /** Retries the waiting calls to all children. */
-  void retry() {
-    outboxes.values().forEach(CallOutbox::retry);
+  /** Retries the calls that wait for a node. */
+  void retry(NodeId host) {
+    waiting.takeAll(host).forEach(CallOutbox::retry);
   }
 
   /** Handles a node that runs no more calls; those that it has not answered did not run. */

@@ -32,6 +32,9 @@ final class PeerSessions {
   private static final long MAX_STAMP_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int RATE_MARGIN = 100;
 
+  /** One request for the peer's time serves all waiting calls. It is repeated, because it may be lost. */
+  private static final long MIN_BEACON_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final ChildLocations cluster;
   private final Function<UUID, SendQueue> queues;
   private final LongSupplier clock;
@@ -123,6 +126,7 @@ final class PeerSessions {
     private long received; // 0 before the first frame
     private long stamp;
     private long receivedAt;
+    private long askedAt = clock.getAsLong() - MIN_BEACON_INTERVAL_NANOS;
 
     private Session(SessionKey key, SendQueue queue) {
       this.key = key;
@@ -174,10 +178,14 @@ final class PeerSessions {
      */
     OptionalLong toPeerDeadline(long deadline) {
       synchronized (this) {
-        if (received > 0 && clock.getAsLong() - receivedAt <= MAX_STAMP_AGE_NANOS) {
+        long now = clock.getAsLong();
+        if (received > 0 && now - receivedAt <= MAX_STAMP_AGE_NANOS) {
           long remaining = deadline - receivedAt;
           return OptionalLong.of(stamp + remaining - remaining / RATE_MARGIN);
+        } else if (now - askedAt < MIN_BEACON_INTERVAL_NANOS) {
+          return OptionalLong.empty();
         }
+        askedAt = now;
       }
       send(new Beacon(true));
       return OptionalLong.empty();

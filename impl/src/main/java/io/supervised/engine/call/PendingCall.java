@@ -50,7 +50,11 @@ final class PendingCall implements Admission.Outgoing {
   private @Nullable DeliveryLimit delivery; // also under that lock
   private volatile boolean accepted;
   private volatile boolean unanswered;
+  private volatile boolean sendingAllowed;
   private final CallSize size = new CallSize();
+
+  /** Its place in the order of calls; 0 until an outbox has it. Guarded by the lock of that outbox. */
+  long number;
 
   /** Whether the application continues meanwhile, and can rely on the order of its calls. Set before it is sent. */
   boolean asynchronous;
@@ -173,7 +177,27 @@ final class PendingCall implements Admission.Outgoing {
     return timeoutNanos;
   }
 
-  long deadline() {
+  @Override
+  public boolean mayStayUnsent() {
+    return chain.isEmpty() && headers.joined() == null && !plan.returnsStage();
+  }
+
+  @Override
+  public void allowSending() {
+    sendingAllowed = true;
+  }
+
+  boolean isSendingAllowed() {
+    return sendingAllowed;
+  }
+
+  @Override
+  public boolean isSent() {
+    return transmission != null;
+  }
+
+  @Override
+  public long deadline() {
     return createdAt + (delivery == null ? timeoutNanos : CallOptions.MAX_DURATION.toNanos());
   }
 
@@ -240,6 +264,11 @@ final class PendingCall implements Admission.Outgoing {
 
   Optional<StartFailure> startFailure() {
     return startFailure;
+  }
+
+  /** The time before which {@link #isExpired} need not be asked. */
+  long earliestExpiry() {
+    return createdAt + (delivery == null ? Math.min(timeoutNanos, maxUnsentNanos) : 0);
   }
 
   /** A caller that is running the method cannot leave, so it may as well get the result. */

@@ -18,7 +18,8 @@
  *
  * <ul>
  *   <li>Overload and load shedding (docs/internals/design/calls.md#overload): {@code admission.CallKind},
- *       {@code admission.Admission}, {@code admission.FlowLimit}, {@code admission.Ticket},
+ *       {@code admission.Admission}, {@code admission.SendWindow}, {@code admission.FlowLimit},
+ *       {@code admission.Ticket},
  *       {@code admission.ServiceTimes}.
  *   <li>Outcomes, and the refusal of a nested call: {@code call.CallOutcomes}, {@code commit.Refusals}.
  *   <li>Call context: {@code call.ContextPropagation}, {@code context.CallContexts}.

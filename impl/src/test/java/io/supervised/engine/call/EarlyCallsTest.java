@@ -7,6 +7,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class EarlyCallsTest {
@@ -20,12 +23,66 @@ class EarlyCallsTest {
   private boolean started;
 
   private EarlyCalls.Held call(String name) {
-    return mayWait -> (started || !mayWait) && released.add(name);
+    return held(mayWait -> (started || !mayWait) && released.add(name));
+  }
+
+  private EarlyCalls.Held held(Predicate<Boolean> release) {
+    return held(60_000, release);
+  }
+
+  private EarlyCalls.Held held(long deadlineMillis, Predicate<Boolean> release) {
+    return new EarlyCalls.Held() {
+      @Override
+      public boolean release(boolean mayWait) {
+        return release.test(mayWait);
+      }
+
+      @Override
+      public long nanosLeft() {
+        return TimeUnit.MILLISECONDS.toNanos(deadlineMillis - waited);
+      }
+    };
+  }
+
+  @Test
+  void ten_thousand_calls_behind_the_start_limit_ask_a_few_times_each_and_use_all_places() {
+    AtomicInteger asked = new AtomicInteger();
+    AtomicInteger places = new AtomicInteger();
+    for (int child = 0; child < 10_000; child++) {
+      early.hold("child-" + child, held(mayWait -> {
+        asked.incrementAndGet();
+        return places.getAndDecrement() > 0;
+      }));
+    }
+
+    int ticks = 0;
+    for (; !checks.isEmpty(); ticks++) {
+      places.set(50);
+      checks.remove().run();
+    }
+
+    assertThat(ticks).isBetween(10_000 / 50, 10_000 / 50 + 15);
+    assertThat(asked).hasValueLessThan(10 * 10_000);
+  }
+
+  @Test
+  void a_call_behind_many_others_is_checked_shortly_before_its_deadline() {
+    for (int child = 0; child < 100; child++) {
+      early.hold("child-" + child, held(mayWait -> false));
+    }
+    early.hold("urgent", held(1_000, mayWait -> waited > 900 && released.add("urgent")));
+
+    while (waited < 950) {
+      checks.remove().run();
+    }
+
+    assertThat(released).containsExactly("urgent");
   }
 
   @Test
   void calls_run_in_order_as_soon_as_their_child_has_started() {
-    early.hold("order", mayWait -> early.append("order", call("third")) && released.add("first"));
+    early.hold(
+        "order", held(mayWait -> early.append("order", call("third")) && released.add("first")));
     assertThat(early.append("order", call("second"))).isTrue();
     assertThat(early.append("other", call("other"))).isFalse();
 
@@ -65,9 +122,9 @@ class EarlyCallsTest {
 
   @Test
   void a_failed_check_strands_no_other_child() {
-    early.hold("order", mayWait -> {
+    early.hold("order", held(mayWait -> {
       throw new IllegalStateException("made up");
-    });
+    }));
     early.hold("cart", call("cart"));
 
     started = true;
@@ -77,14 +134,14 @@ class EarlyCallsTest {
 
   @Test
   void a_start_during_a_periodic_check_is_not_missed() {
-    early.hold("order", mayWait -> {
+    early.hold("order", held(mayWait -> {
       boolean wasStarted = started;
       if (!wasStarted) {
         started = true;
         early.onStartOutcome("order");
       }
       return wasStarted && released.add("first");
-    });
+    }));
 
     checks.remove().run();
 

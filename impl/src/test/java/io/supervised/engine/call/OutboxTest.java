@@ -75,7 +75,7 @@ class OutboxTest {
   void the_other_calls_follow_a_probe_that_is_accepted_but_slow() {
     makeRefused("first", "second");
     assertThat(transport.takeSent()).containsExactly("first");
-    transport.passTime();
+    passTime();
     assertThat(transport.takeSent()).containsExactly("second");
   }
 
@@ -85,7 +85,7 @@ class OutboxTest {
     assertThat(transport.takeSent()).containsExactly("first");
     outbox.add(call("second"));
     assertThat(transport.takeSent()).isEmpty();
-    transport.passTime();
+    passTime();
     assertThat(transport.takeSent()).containsExactly("second");
   }
 
@@ -95,7 +95,7 @@ class OutboxTest {
     for (int time = 0; time < 50; time++) {
       assertThat(transport.takeSent()).containsExactly("first");
       refuse(transport.last());
-      transport.passTime();
+      passTime();
     }
   }
 
@@ -124,7 +124,7 @@ class OutboxTest {
     outbox.expire("child", HOUR);
     assertThat(call.outcome()).isNotDone();
 
-    transport.passTime();
+    passTime();
     streams.refused(
         HOST, transport.last(), new StartFailure(false, "1", FailureReason.NODE, "broken").text());
     outbox.expire("child", HOUR + 1_000);
@@ -141,7 +141,7 @@ class OutboxTest {
     assertThat(stuck.outcome()).isNotDone();
 
     outbox.expire("child", TimeUnit.SECONDS.toNanos(60));
-    transport.passTime();
+    passTime();
     assertThat(stuck.outcome()).isDone();
     assertThat(next.outcome()).isNotDone();
     assertThat(transport.takeSent()).containsExactly("next");
@@ -179,6 +179,11 @@ class OutboxTest {
     assertThat(slow.outcome()).isNotDone();
   }
 
+  private void passTime() {
+    transport.passTime();
+    outbox.sweep();
+  }
+
   private PendingCall addBeforeEviction(PendingCall call) {
     outbox.add(call);
     call.markSent(new NodeId(new UUID(1, 1)), HOST, transport.last());
@@ -190,7 +195,7 @@ class OutboxTest {
     refuse(transport.last());
     transport.takeSent();
     outbox.sweep();
-    transport.passTime();
+    passTime();
   }
 
   private CallStreams connect() {
@@ -220,7 +225,7 @@ class OutboxTest {
     List<CallId> sent = List.copyOf(transport.ids);
     transport.takeSent();
     sent.forEach(this::refuse);
-    transport.passTime();
+    passTime();
   }
 
   private PendingCall call(String name) {

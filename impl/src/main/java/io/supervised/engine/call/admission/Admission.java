@@ -5,10 +5,15 @@ import io.supervised.engine.base.wire.ByteBudget;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.log.CallLog;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Decides which calls a node takes on, and reports those that it refuses. Thread-safe. */
+/** Decides which calls a node takes on and when it sends them, and reports those that it refuses. Thread-safe. */
 public final class Admission {
 
   /** With fewer calls in flight to a child, their flow is not measured, so that a light load pays nothing. */
@@ -44,6 +49,19 @@ public final class Admission {
 
     long timeoutNanos();
 
+    long deadline();
+
+    /**
+     * False if a child or a unit of work waits for it, which would delay other calls. Also false if its method returns a
+     * stage, because any number of those can run at once.
+     */
+    boolean mayStayUnsent();
+
+    /** Must not block, and must take no lock. */
+    void allowSending();
+
+    boolean isSent();
+
     /** Completes normally when the call ends in any way. */
     CompletableFuture<?> outcome();
 
@@ -59,7 +77,8 @@ public final class Admission {
   }
 
   /**
-   * Admits a call of this node and counts it until it ends, or says whether it lacks time or memory.
+   * Admits a call of this node and counts it until it ends, or says whether it lacks time or memory. An admitted call is
+   * {@linkplain Outgoing#allowSending allowed to be sent} at once, or by {@link #releaseUnsent}.
    *
    * @param ahead the number of this node's calls in flight to the same child
    * @param calledChildren the number of children to which this node has calls in flight
@@ -67,23 +86,32 @@ public final class Admission {
   public Decision decide(Outgoing call, int ahead, int calledChildren) {
     CallKind kind = call.kind();
     if (!kind.isOfApplication()) {
+      call.allowSending();
       return Decision.ADMIT;
     } else if (!memory.fits(kind, ahead, memory.neededFor(call.size()))) {
       return refuseForMemory(call.child());
-    } else if (kind == CallKind.ORDINARY
-        && !joinFlows(call, ahead >= BUSY_CHILD, calledChildren > BUSY_NODE)) {
+    }
+    boolean ordinary = kind == CallKind.ORDINARY;
+    Object host = ordinary && calledChildren > BUSY_NODE ? cluster.hostOf(call.child()) : null;
+    if (!joinFlows(call, ordinary && ahead >= BUSY_CHILD, host)) {
       return refuseForTime(call.child());
     }
     memory.retain(call.size());
     var unused = call.outcome().thenRun(() -> memory.release(call.size()));
+    if (host != null && call.mayStayUnsent()) {
+      Runnable leave = flows.enterWindow(host, call, clock);
+      var alsoUnused = call.outcome().thenRun(leave);
+    } else {
+      call.allowSending();
+    }
     return Decision.ADMIT;
   }
 
-  private boolean joinFlows(Outgoing call, boolean busyChild, boolean busyNode) {
-    if (!busyChild && !busyNode) {
+  /** The host is null unless the call joins the flow to it. */
+  private boolean joinFlows(Outgoing call, boolean busyChild, @Nullable Object host) {
+    if (!busyChild && host == null) {
       return true;
     }
-    Object host = busyNode ? cluster.hostOf(call.child()) : null;
     Flows.InFlight admitted =
         flows.admit(call.child(), busyChild, host, call.methodKey(), call.timeoutNanos(), now());
     if (admitted != null) {
@@ -119,9 +147,20 @@ public final class Admission {
     starts.end(child, now());
   }
 
-  /** To be called periodically while this node has calls in flight. */
-  public void forgetIdleFlows() {
+  /**
+   * Decides on the calls that wait unsent. To be called about 50 times per second while this node has calls in flight.
+   *
+   * @param send receives each call that is now allowed to be sent
+   * @param refuse ends a call for lack of time; false if it has been sent or has ended
+   */
+  public void releaseUnsent(Consumer<Outgoing> send, Predicate<Outgoing> refuse) {
+    List<Outgoing> allowed = new ArrayList<>();
+    List<Outgoing> late = new ArrayList<>();
     flows.forgetIdle(now());
+    flows.release(allowed, late, now());
+    // The late calls come first, because a later call to the same child would take them along.
+    late.stream().filter(refuse).forEach(call -> lackingTime.add(call.child(), 1));
+    allowed.forEach(send);
   }
 
   /** The calls that could not have finished by their deadlines. */

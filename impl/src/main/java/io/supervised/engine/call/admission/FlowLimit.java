@@ -72,15 +72,19 @@ final class FlowLimit {
     limitedUntil = now - Overload.LONG_AGO;
   }
 
-  /** Whether a call with that much time may begin. */
-  synchronized boolean admits(String child, long timeout, long now) {
+  /**
+   * Whether a call with that much time may begin.
+   *
+   * @param hasQueue whether a {@link SendWindow} has other evidence, which comes earlier
+   */
+  synchronized boolean admits(String child, long timeout, boolean hasQueue, long now) {
     double rate = recentAnswers / Math.max(1, recentNanos);
     if (!isLimited(now)) {
       // A pause lowers the mean and the rate of one window, but not those of two windows.
       double bestRate = Math.max(rate, Math.max(lastRate, rateBefore));
-      if (worseningWindows < WINDOWS_OF_EVIDENCE
-          || latency < timeout * LONG_WAIT_SHARE
-          || inFlight < bestRate * timeout) {
+      boolean worsens =
+          worseningWindows >= WINDOWS_OF_EVIDENCE && latency >= timeout * LONG_WAIT_SHARE;
+      if (!(worsens || (hasQueue && bestRate > 0)) || inFlight < bestRate * timeout) {
         return true;
       }
       share = byChild.size() < Overload.MANY_CHILDREN ? MAX_SHARE : NODE_SHARE;

@@ -1,9 +1,11 @@
 package io.supervised.engine.call.admission;
 
+import io.supervised.engine.call.admission.Admission.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,12 @@ final class Flows {
 
   private final Map<Flow, FlowLimit> limits = new ConcurrentHashMap<>();
 
+  /** A node has one for all methods, because its calls share its processors, its locks and its store. */
+  private final Map<Destination, SendWindow> windows = new ConcurrentHashMap<>();
+
   private record Flow(Object target, long method, int timeoutMagnitude) {}
+
+  private record Destination(Object node, int timeoutMagnitude) {}
 
   /** A call in flight. */
   @FunctionalInterface
@@ -38,8 +45,9 @@ final class Flows {
         continue;
       }
       FlowLimit limit = limits.computeIfAbsent(
-          new Flow(target, method, Long.numberOfLeadingZeros(timeout)), flow -> new FlowLimit(now));
-      if (!limit.admits(child, timeout, now)) {
+          new Flow(target, method, magnitudeOf(timeout)), flow -> new FlowLimit(now));
+      SendWindow window = windows.get(new Destination(target, magnitudeOf(timeout)));
+      if (!limit.admits(child, timeout, window != null && window.hasLongQueue(now), now)) {
         return null;
       }
       passed.add(limit);
@@ -49,8 +57,34 @@ final class Flows {
         passed.forEach(limit -> limit.end(child, now, timeout, answered, end));
   }
 
+  /** Adds an admitted call to the window of a node. Returns the task that must run once when the call ends. */
+  Runnable enterWindow(Object node, Outgoing call, LongSupplier clock) {
+    Runnable[] leave = new Runnable[1];
+    // Atomic with forgetIdle, because no sweep would release a call from a forgotten window.
+    windows.compute(new Destination(node, magnitudeOf(call.timeoutNanos())), (same, known) -> {
+      long now = clock.getAsLong();
+      SendWindow window = known == null ? new SendWindow(now) : known;
+      SendWindow.Place place = window.enter(call, now);
+      leave[0] = () -> window.leave(place, clock.getAsLong());
+      return window;
+    });
+    return leave[0];
+  }
+
+  private static int magnitudeOf(long timeout) {
+    return Long.numberOfLeadingZeros(timeout);
+  }
+
+  /** See {@link SendWindow#release}. */
+  void release(List<Outgoing> allowed, List<Outgoing> late, long now) {
+    windows.values().forEach(window -> window.release(allowed, late, now));
+  }
+
   /** A call that joins a flow at this moment goes uncounted, which only delays a limit. */
   void forgetIdle(long now) {
     limits.values().removeIf(limit -> limit.isIdle(now));
+    for (Destination each : windows.keySet()) {
+      windows.computeIfPresent(each, (same, window) -> window.isIdle() ? null : window);
+    }
   }
 }
