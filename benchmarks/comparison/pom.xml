@@ -20,6 +20,7 @@
     <hazelcast.version>5.7.0</hazelcast.version>
     <jobrunr.version>9.0.1</jobrunr.version>
     <pekko.version>1.7.0</pekko.version>
+    <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
     <ycsb.version>0.17.0</ycsb.version>
     <database />
     <rows>all</rows>
@@ -27,7 +28,12 @@
     <!-- the released name of "runs" -->
     <turns>5</turns>
     <runs>${turns}</runs>
+    <!-- the folder with the jars of the previous release -->
+    <previous />
     <warm-up>60</warm-up>
+    <!-- the sizes of the rows of YCSB, lives, transfers and workflows -->
+    <warm-up-scale>1</warm-up-scale>
+    <seconds>10</seconds>
     <!-- the sizes of the row "jobs" -->
     <backlog>1000</backlog>
     <job-warm-up>20</job-warm-up>
@@ -47,6 +53,14 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency>
+        <!-- the JDBC plugin brings older modules, and Pekko refuses a mix of versions -->
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-bom_2.13</artifactId>
+        <version>${pekko.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <!-- parts of Pekko ask for several versions of both -->
       <dependency>
         <groupId>com.typesafe</groupId>
@@ -57,6 +71,28 @@
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
         <version>2.13.18</version>
+      </dependency>
+      <!-- Pekko brings older versions than the engine and DBOS -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>2.22</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-cbor</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <!-- most peers bring a version of their own -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>2.0.17</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -74,8 +110,22 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-cluster-sharding_2.13</artifactId>
-      <version>${pekko.version}</version>
+      <artifactId>pekko-cluster-sharding-typed_2.13</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-typed_2.13</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-jdbc_2.13</artifactId>
+      <version>${pekko-jdbc.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-serialization-jackson_2.13</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.hazelcast</groupId>
@@ -90,13 +140,6 @@
       <groupId>dev.dbos</groupId>
       <artifactId>transact</artifactId>
       <version>${dbos.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- the connection pool brings another version -->
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-api</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.supervised</groupId>
@@ -106,37 +149,17 @@
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
       <version>${db-scheduler.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-api</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.jobrunr</groupId>
       <artifactId>jobrunr</artifactId>
       <version>${jobrunr.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-api</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <!-- JobRunr stores its jobs as JSON -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
       <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <!-- DBOS brings a later version -->
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-annotations</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>site.ycsb</groupId>
@@ -186,7 +209,10 @@
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-Ddatabase=${database}</argument>
+                    <argument>-Dprevious=${previous}</argument>
                     <argument>-Dwarm-up=${warm-up}</argument>
+                    <argument>-Dwarm-up-scale=${warm-up-scale}</argument>
+                    <argument>-Dseconds=${seconds}</argument>
                     <argument>-Dbacklog=${backlog}</argument>
                     <argument>-Djob-warm-up=${job-warm-up}</argument>
                     <argument>-Djob-seconds=${job-seconds}</argument>

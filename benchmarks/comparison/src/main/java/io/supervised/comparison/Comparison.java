@@ -1,15 +1,20 @@
 package io.supervised.comparison;
 
+import static io.supervised.comparison.row.Deployment.inMemory;
+import static io.supervised.comparison.row.Deployment.inProduction;
+
 import io.supervised.comparison.row.Calls;
 import io.supervised.comparison.row.Changes;
 import io.supervised.comparison.row.ColdStarts;
 import io.supervised.comparison.row.Crashes;
+import io.supervised.comparison.row.Deployment;
 import io.supervised.comparison.row.Events;
 import io.supervised.comparison.row.Idleness;
 import io.supervised.comparison.row.IndexedCalls;
 import io.supervised.comparison.row.LifeCounts;
 import io.supervised.comparison.row.Lives;
 import io.supervised.comparison.row.ManyLives;
+import io.supervised.comparison.row.NewNodes;
 import io.supervised.comparison.row.Overload;
 import io.supervised.comparison.row.QueuedJobs;
 import io.supervised.comparison.row.RestingNode;
@@ -27,19 +32,28 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Measures the rows in alternating runs, so that other load on the machine affects all products. */
 public final class Comparison {
 
   private static final String DATABASE = System.getProperty("database", "");
   private static final List<Row> ROWS = List.of(
-      YcsbOperations.inMemory("ycsb-a", 0.5),
-      YcsbOperations.inMemory("ycsb-a", 0.5).pipelined(),
-      YcsbOperations.inMemory("ycsb-b", 0.05),
-      YcsbOperations.inMemory("ycsb-c", 0),
-      YcsbOperations.inProduction("production-ycsb-a", 0.5, 3, DATABASE),
-      YcsbOperations.inProduction("production-ycsb-a", 0.5, 3, DATABASE).pipelined(),
-      YcsbOperations.inProduction("one-node-ycsb-a", 0.5, 1, DATABASE),
+      YcsbOperations.ofAToC("ycsb", inMemory(Workload.Work.YCSB, Product.HAZELCAST), 1_500_000),
+      YcsbOperations.ofA("ycsb-a-pipelined", inMemory(Workload.Work.PIPELINED_YCSB), 1_500_000),
+      YcsbOperations.ofA(
+          "production-ycsb-a",
+          inProduction(Workload.Work.YCSB, 3, DATABASE, Product.PEKKO, Product.JDBC),
+          1_000_000),
+      YcsbOperations.ofA(
+          "production-ycsb-a-pipelined",
+          inProduction(Workload.Work.PIPELINED_YCSB, 3, DATABASE),
+          1_000_000),
+      YcsbOperations.ofA(
+          "one-node-ycsb-a",
+          inProduction(Workload.Work.YCSB, 1, DATABASE, Product.PEKKO, Product.JDBC),
+          600_000),
+      new NewNodes("new-node-ycsb-a", inMemory(Workload.Work.YCSB, Product.HAZELCAST)),
       new Calls(),
       new WorkloadCalls(
           "durable-counter", new Workload(Workload.Work.COUNTER, true, ""), Product.HAZELCAST),
@@ -59,24 +73,33 @@ public final class Comparison {
           "stored-order", new Workload(Workload.Work.ORDER, true, DATABASE), Product.JDBC),
       new WorkloadCalls(
           "blocking", new Workload(Workload.Work.BLOCKING, false, ""), Product.THREAD_POOL),
-      new Lives("lives", new Workload(Workload.Work.LIFE, true, ""), Product.HAZELCAST),
+      new Lives("lives", inMemory(Workload.Work.LIFE, Product.HAZELCAST), 150_000),
       new Lives(
           "production-lives",
-          new Workload(Workload.Work.LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS),
-          Product.JDBC),
+          inProduction(Workload.Work.LIFE, 3, DATABASE, Product.PEKKO, Product.JDBC),
+          120_000),
+      new Lives(
+          "one-node-lives",
+          inProduction(Workload.Work.LIFE, 1, DATABASE, Product.PEKKO, Product.JDBC),
+          80_000),
       new LifeCounts(),
       new ManyLives(
           new Workload(Workload.Work.PURGED_LIFE, true, DATABASE, Workload.Setup.PARTITIONED_TLS)),
-      new Transfers("transfers", new Workload(Workload.Work.TRANSFER, true, ""), Product.HAZELCAST),
+      new Transfers(
+          "transfers", inMemory(Workload.Work.TRANSFER, Product.HAZELCAST), 200_000, 10_000),
       new Transfers(
           "production-transfers",
-          new Workload(Workload.Work.TRANSFER, true, DATABASE, Workload.Setup.PARTITIONED_TLS),
-          Product.JDBC),
-      new WorkflowRuns("workflows", 1, DATABASE),
-      new WorkflowRuns("cluster-workflows", 3, DATABASE),
+          inProduction(Workload.Work.TRANSFER, 3, DATABASE, Product.JDBC),
+          150_000,
+          4_000),
+      new WorkflowRuns(
+          "workflows", inProduction(Workload.Work.WORKFLOW, 1, DATABASE, Product.DBOS), 50_000),
+      new WorkflowRuns(
+          "cluster-workflows", inProduction(Workload.Work.WORKFLOW, 3, DATABASE), 50_000),
       new SleepingRuns(DATABASE),
       new QueuedJobs(DATABASE),
-      new Overload(DATABASE),
+      new Overload("overload", "cluster", DATABASE),
+      new Overload("overloaded-entity", "entity", DATABASE),
       new StoredPages(DATABASE),
       new ScannedPages(),
       new IndexedCalls(DATABASE),
@@ -85,11 +108,18 @@ public final class Comparison {
       new Starts(),
       new Idleness(),
       new RestingNode(),
-      new Crashes("crashes", Workload.PLAIN),
-      new Crashes("durable-crashes", new Workload(Workload.Work.COUNTER, true, "")),
+      new Crashes(
+          "crashes", new Deployment(3, Workload.PLAIN, List.of(Product.PEKKO, Product.HAZELCAST))),
+      new Crashes("durable-crashes", inMemory(Workload.Work.COUNTER, Product.HAZELCAST)),
       new Crashes(
           "partitioned-crashes",
-          new Workload(Workload.Work.COUNTER, true, "", Workload.Setup.PARTITIONED)),
+          new Deployment(
+              3,
+              new Workload(Workload.Work.COUNTER, true, "", Workload.Setup.PARTITIONED),
+              List.of(Product.HAZELCAST))),
+      new Crashes(
+          "production-crashes",
+          inProduction(Workload.Work.ORDER, 3, DATABASE, Product.PEKKO, Product.TUNED_PEKKO)),
       new Changes(),
       new ColdStarts("cold", 1),
       new ColdStarts("cold-cluster", 3));
@@ -102,8 +132,8 @@ public final class Comparison {
    * @param args names of rows with commas between them, names of products, each or {@code all}, and the number of runs
    */
   public static void main(String[] args) {
-    Predicate<String> rows = chosen(args[0]);
-    Predicate<String> products = chosen(args[1]);
+    Predicate<String> rows = chosen(args[0], ROWS.stream().map(Row::name));
+    Predicate<String> products = chosen(args[1], Stream.of(Product.values()).map(Product::name));
     Results results = new Results();
     for (int run = 0; run < Integer.parseInt(args[2]); run++) {
       for (Row row : ROWS) {
@@ -117,8 +147,13 @@ public final class Comparison {
     System.out.println(results.table());
   }
 
-  private static Predicate<String> chosen(String names) {
+  private static Predicate<String> chosen(String names, Stream<String> choices) {
     List<String> wanted = Arrays.asList(names.toLowerCase(Locale.ROOT).split(",", -1));
+    List<String> known = choices.map(name -> name.toLowerCase(Locale.ROOT)).toList();
+    if (!wanted.contains("all") && !known.containsAll(wanted)) {
+      throw new IllegalArgumentException(
+          "'" + names + "' has an unknown name; choose from " + known);
+    }
     return name -> wanted.contains("all") || wanted.contains(name.toLowerCase(Locale.ROOT));
   }
 

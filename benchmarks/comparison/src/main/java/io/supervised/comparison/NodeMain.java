@@ -79,8 +79,7 @@ final class NodeMain {
     switch (order[0]) {
       case "create" -> contender.create(Integer.parseInt(order[1]), Integer.parseInt(order[2]));
       case "subscribe" -> ticks = new Ticks(Integer.parseInt(order[1]), contender);
-      case "load-ycsb" ->
-        ycsb = new YcsbClient(contender.records(), Double.parseDouble(order[1]), requestThreads);
+      case "load-ycsb" -> loadYcsb();
       case "balance" -> contender.awaitBalance();
       case "audit" -> teller.audit();
       case "submit-timed" -> contender.submit(JobLog.now());
@@ -107,10 +106,8 @@ final class NodeMain {
       case "waits" -> ProcessCounts.waits();
       case "writes" -> ProcessCounts.writes();
       case "allocated" -> ProcessCounts.allocatedBytes();
-      case "lives" -> lives.get();
       case "each-life" ->
         medianOfEach(IntStream.range(0, Integer.parseInt(question[1])), unused -> live());
-      case "transfers" -> teller.transfers();
       case "attempts" -> contender.attempts();
       case "capacity" -> loadOn(question[1]).capacity(Integer.parseInt(question[2]));
       case "offer" ->
@@ -120,7 +117,9 @@ final class NodeMain {
                 Integer.parseInt(question[3]),
                 Integer.parseInt(question[4]));
       case "outages" -> SupervisedAccounts.Outages.COUNT;
-      case "ycsb" -> requireNonNull(ycsb).throughput(Integer.parseInt(question[1]));
+      case "repeat" -> closedLoad(question).repeat(Long.parseLong(question[1]));
+      case "measure" ->
+        closedLoad(question).measure(Integer.parseInt(question[1])).text();
       case "submit-up-to" -> submitter.submitUpTo(Long.parseLong(question[1]));
       case "polling-interval" -> contender.pollingInterval();
       case "empty-jobs" -> JobLog.emptyJobs();
@@ -144,6 +143,23 @@ final class NodeMain {
     };
   }
 
+  private void loadYcsb() throws Exception {
+    ycsb = new YcsbClient(contender.records());
+    new ClosedLoad(ycsb.insertion(), requestThreads).repeat(YcsbClient.RECORDS);
+  }
+
+  /** The third word of the question names the operation, and a fourth is its parameter. */
+  private ClosedLoad closedLoad(String[] question) throws Exception {
+    Runnable operation = switch (question[2]) {
+      case "ycsb" -> requireNonNull(ycsb).transaction(Double.parseDouble(question[3]));
+      case "life" -> this::live;
+      case "transfer" -> () -> teller.transferAmong(Integer.parseInt(question[3]));
+      case "workflow" -> () -> addNow(Integer.parseInt(question[3]));
+      default -> throw new IllegalArgumentException(question[2]);
+    };
+    return new ClosedLoad(operation, requestThreads);
+  }
+
   private OpenLoad loadOn(String target) {
     SupervisedAccounts accounts = (SupervisedAccounts) contender;
     return target.equals("entity")
@@ -165,13 +181,7 @@ final class NodeMain {
 
   private String latency(int inFlight, BitSet counters) throws InterruptedException {
     int[] numbers = counters.stream().toArray();
-    Workload.Work work = Workload.ofThisNode().work();
     Latency seen = Latency.measure(inFlight, number -> {
-      if (work.isLife()) {
-        return CompletableFuture.supplyAsync(this::live, requestThreads);
-      } else if (work == Workload.Work.TRANSFER) {
-        return teller.transferAmong(numbers);
-      }
       int counter = numbers[(int) (number % numbers.length)];
       return inFlight == 1
           ? CompletableFuture.completedStage(addNow(counter))
@@ -180,13 +190,12 @@ final class NodeMain {
     return seen.p50() + " " + seen.p99() + " " + seen.perSecond();
   }
 
-  private long live() {
+  private void live() {
     try {
       long paid = contender.live(lives.getAndIncrement());
       if (paid != 2) {
         throw new IllegalStateException("an order has ended with " + paid + " instead of 2");
       }
-      return paid;
     } catch (Exception failed) {
       throw new CompletionException(failed);
     }

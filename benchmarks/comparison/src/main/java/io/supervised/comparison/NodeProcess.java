@@ -21,10 +21,14 @@ public final class NodeProcess {
 
   /** Starts it, and does not wait. What it logs is in a file beside the results. */
   NodeProcess(Product product, int number, int size, Workload workload) {
-    process = Launcher.jvm(NodeMain.class, product.name(), number, size)
+    Launcher launcher = Launcher.jvm(NodeMain.class, product.name(), number, size);
+    if (product == Product.PREVIOUS) {
+      launcher.classPath(PreviousRelease.classPath());
+    }
+    process = launcher
         .options(
             workload.options(),
-            product == Product.SUPERVISED ? List.of() : PEER_OPTIONS,
+            product.isSupervised() ? List.of() : PEER_OPTIONS,
             "-Xms256m",
             workload.work().hasSmallHeap() ? "-Xmx256m" : "-Xmx1g",
             "-XX:+ExitOnOutOfMemoryError",

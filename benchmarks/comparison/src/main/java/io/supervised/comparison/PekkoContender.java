@@ -1,20 +1,14 @@
 package io.supervised.comparison;
 
-import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
+import static java.util.Objects.requireNonNull;
+
 import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.Props;
-import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardRegion;
@@ -27,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PekkoContender implements Contender {
 
-  private static final int PORT = 19_500;
   private static final int SHARDS = 100;
 
   /** Above the amount. */
@@ -38,7 +31,10 @@ final class PekkoContender implements Contender {
 
   private static final long PATIENCE_MILLIS = 20_000;
 
-  private @Nullable ActorSystem system;
+  private static final String SETTINGS =
+      "pekko.cluster.sharding { remember-entities = on, remember-entities-store = ddata, distributed-data.durable.keys = [] }";
+
+  private @Nullable PekkoNode member;
   private @Nullable ActorRef region;
 
   private static final class Counter extends AbstractActor {
@@ -89,38 +85,16 @@ final class PekkoContender implements Contender {
     }
   }
 
-  private static String configuration(int node) {
-    return """
-        pekko.loglevel = WARNING
-        pekko.actor.provider = cluster
-        pekko.remote.artery { transport = tcp, canonical.hostname = "127.0.0.1", canonical.port = %d }
-        pekko.cluster.seed-nodes = ["pekko://comparison@127.0.0.1:%d"]
-        pekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
-        pekko.cluster.jmx.enabled = off
-        pekko.cluster.sharding { remember-entities = on, remember-entities-store = ddata, distributed-data.durable.keys = [] }
-        pekko.coordinated-shutdown { exit-jvm = off, run-by-jvm-shutdown-hook = off }
-        """.formatted(PORT + node, PORT);
-  }
-
   @Override
   public void join(int node, int size) throws Exception {
-    ActorSystem joined = ActorSystem.create(
-        "comparison",
-        ConfigFactory.parseString(configuration(node)).withFallback(ConfigFactory.load()));
-    system = joined;
-    region = ClusterSharding.get(joined)
+    member = PekkoNode.start(node, SETTINGS);
+    region = ClusterSharding.get(member.system())
         .start(
             "counters",
             Props.create(Counter.class, Counter::new),
-            ClusterShardingSettings.create(joined),
+            ClusterShardingSettings.create(member.system()),
             new Messages());
-    Waiting.until("a cluster of " + size, () -> up(joined) == size);
-  }
-
-  private static long up(ActorSystem system) {
-    return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
-        .filter(member -> member.status().equals(MemberStatus.up()))
-        .count();
+    member.awaitMembers(size);
   }
 
   @Override
@@ -168,9 +142,6 @@ final class PekkoContender implements Contender {
 
   @Override
   public void leave() throws Exception {
-    CoordinatedShutdown.get(system)
-        .runAll(CoordinatedShutdown.clusterLeavingReason())
-        .toCompletableFuture()
-        .get(Duration.ofMinutes(2).toSeconds(), TimeUnit.SECONDS);
+    requireNonNull(member).leave();
   }
 }

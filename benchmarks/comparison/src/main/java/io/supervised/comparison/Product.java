@@ -1,11 +1,16 @@
 package io.supervised.comparison;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** What is compared. */
 public enum Product {
   SUPERVISED("Supervised"),
+  PREVIOUS("previous release"),
   JGROUPS("raw JGroups"),
   INFINISPAN("Infinispan"),
   PEKKO("Pekko"),
+  TUNED_PEKKO("tuned Pekko"),
   HAZELCAST("Hazelcast"),
   JDBC("plain JDBC"),
   DBOS("DBOS"),
@@ -21,13 +26,30 @@ public enum Product {
     this.title = title;
   }
 
+  /** Supervised, its previous release if the jars of that are given, and these peers. */
+  public static List<Product> releasesAnd(List<Product> peers) {
+    List<Product> products = new ArrayList<>(List.of(SUPERVISED));
+    if (PreviousRelease.isGiven()) {
+      products.add(PREVIOUS);
+    }
+    products.addAll(peers);
+    return products;
+  }
+
+  public boolean isSupervised() {
+    return this == SUPERVISED || this == PREVIOUS;
+  }
+
   /** One for this process. */
   Contender contender() {
     return switch (this) {
-      case SUPERVISED -> supervised(Workload.ofThisNode().work());
+      case SUPERVISED, PREVIOUS -> supervised(Workload.ofThisNode().work());
       case JGROUPS -> new JGroupsContender();
       case INFINISPAN -> new InfinispanContender();
-      case PEKKO -> new PekkoContender();
+      case PEKKO, TUNED_PEKKO ->
+        Workload.ofThisNode().durable()
+            ? new PekkoEntities(this == TUNED_PEKKO)
+            : new PekkoContender();
       case HAZELCAST -> new HazelcastContender();
       case JDBC -> new JdbcContender();
       case DBOS -> new DbosContender();

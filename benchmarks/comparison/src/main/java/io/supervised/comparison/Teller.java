@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Makes transfers between counters that begin at zero, and keeps its own books of the acknowledged ones. Thread-safe. */
 final class Teller {
@@ -16,24 +15,18 @@ final class Teller {
   private final Contender contender;
   private final Executor threads;
   private final Map<Integer, Long> books = new ConcurrentHashMap<>();
-  private final AtomicLong transfers = new AtomicLong();
 
   Teller(Contender contender, Executor threads) {
     this.contender = contender;
     this.threads = threads;
   }
 
-  /** Moves a random amount between two different ones of these accounts. */
-  CompletableFuture<Long> transferAmong(int[] accounts) {
+  /** Moves a random amount between two different ones of the first accounts. */
+  void transferAmong(int accounts) {
     ThreadLocalRandom random = ThreadLocalRandom.current();
-    int payer = random.nextInt(accounts.length);
-    int payee = (payer + random.nextInt(1, accounts.length)) % accounts.length;
+    int from = random.nextInt(accounts);
+    int to = (from + random.nextInt(1, accounts)) % accounts;
     int cents = 1 + random.nextInt(MAX_CENTS);
-    return CompletableFuture.supplyAsync(
-        () -> transfer(accounts[payer], accounts[payee], cents), threads);
-  }
-
-  private long transfer(int from, int to, int cents) {
     try {
       contender.transfer(from, to, cents);
     } catch (Exception failed) {
@@ -41,11 +34,6 @@ final class Teller {
     }
     books.merge(from, (long) -cents, Long::sum);
     books.merge(to, (long) cents, Long::sum);
-    return transfers.incrementAndGet();
-  }
-
-  long transfers() {
-    return transfers.get();
   }
 
   /** Throws unless each account agrees with the books, whose total is zero. No transfer may be in flight. */

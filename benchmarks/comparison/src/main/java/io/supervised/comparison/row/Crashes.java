@@ -2,27 +2,24 @@ package io.supervised.comparison.row;
 
 import io.supervised.comparison.Cluster;
 import io.supervised.comparison.Product;
-import io.supervised.comparison.Workload;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The kill -9 of one of three nodes, until a caller on another one has changed the first of its counters, and all of them. */
-public record Crashes(String name, Workload workload) implements Row {
+public record Crashes(String name, Deployment deployment) implements Row {
 
-  private static final int COUNTERS = 10_000;
+  private static final int COUNTERS = Integer.getInteger("crashes.counters", 10_000);
   private static final long SETTLING_SECONDS = 10; // the JIT compiler still works
 
   @Override
   public List<Product> products() {
-    return workload.durable()
-        ? List.of(Product.SUPERVISED, Product.HAZELCAST)
-        : List.of(Product.SUPERVISED, Product.PEKKO, Product.HAZELCAST);
+    return deployment.products();
   }
 
   @Override
   public void measure(Product product, Figures figures) throws Exception {
-    try (Cluster cluster = new Cluster(product, 3, workload)) {
+    try (Cluster cluster = deployment.start(product)) {
       cluster.create(0, COUNTERS);
       BitSet all = new BitSet();
       all.set(0, COUNTERS);

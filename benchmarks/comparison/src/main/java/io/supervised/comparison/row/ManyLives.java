@@ -10,7 +10,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
@@ -21,6 +20,7 @@ public record ManyLives(Workload workload) implements Row {
   public static final Duration RETENTION = Duration.ofSeconds(5);
 
   private static final int WARM_UP_LIVES = 20_000;
+  private static final int BATCH = 10_000;
   private static final int LIVES = Integer.getInteger("lives", 2_000_000);
   private static final Duration LIMIT = Duration.ofMinutes(Integer.getInteger("minutes", 28));
 
@@ -38,22 +38,26 @@ public record ManyLives(Workload workload) implements Row {
   public void measure(Product product, Figures figures) throws Exception {
     WorkloadCalls.createSchema(workload);
     try (Cluster cluster = new Cluster(product, 3, workload)) {
-      long warmUp = liveUntil(cluster, WARM_UP_LIVES);
+      live(cluster, WARM_UP_LIVES);
       reportRemains("before", cluster, figures);
       long begun = System.nanoTime();
-      long lives = liveUntil(cluster, warmUp + LIVES) - warmUp;
+      long lives = live(cluster, LIVES);
       figures.add("many lives, number", (double) lives);
       figures.add("many lives, per second", lives * 1e9 / (double) (System.nanoTime() - begun));
       reportRemains("after", cluster, figures);
     }
   }
 
-  private static long liveUntil(Cluster cluster, long total) throws IOException {
+  /** Returns the number of lives, which is lower if the time limit has passed. */
+  private static long live(Cluster cluster, long wanted) throws IOException {
     long begun = System.nanoTime();
-    while (cluster.first().number("lives") < total && System.nanoTime() - begun < LIMIT.toNanos()) {
-      cluster.first().ask("latency " + Workload.IN_FLIGHT + " " + Cluster.text(new BitSet()));
+    long lives = 0;
+    while (lives < wanted && System.nanoTime() - begun < LIMIT.toNanos()) {
+      long batch = Math.min(BATCH, wanted - lives);
+      cluster.first().ask("repeat " + batch + " life");
+      lives += batch;
     }
-    return cluster.first().number("lives");
+    return lives;
   }
 
   private void reportRemains(String when, Cluster cluster, Figures figures)

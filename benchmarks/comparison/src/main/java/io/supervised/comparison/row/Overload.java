@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An open-loop load at 1, 3 and 10 times the capacity, on three nodes with PostgreSQL and 256 MB each. The load on the
- * cluster is 80% calls, 10% units of work and 10% creations. The load on one entity consists of calls that block for
- * 5 ms. A node that runs out of heap ends, which fails the row.
+ * An open-loop load at 1, 3 and 7 times the capacity, on three nodes with PostgreSQL and 256 MB each. A node that runs
+ * out of heap ends, which fails the row.
+ *
+ * @param target {@code cluster} for 80% calls, 10% units of work and 10% creations, or {@code entity} for calls to one
+ *     entity that block for 5 ms
  */
-public record Overload(String database) implements Row {
+public record Overload(String name, String target, String database) implements Row {
 
   public static final int ACCOUNTS = 1_000;
 
@@ -21,34 +23,24 @@ public record Overload(String database) implements Row {
   private static final int CAPACITY_SECONDS = 3;
 
   @Override
-  public String name() {
-    return "overload";
-  }
-
-  @Override
   public List<Product> products() {
-    return List.of(Product.SUPERVISED);
+    return Product.releasesAnd(List.of());
   }
 
   @Override
   public void measure(Product product, Figures figures) throws Exception {
-    Workload workload =
-        new Workload(Workload.Work.OVERLOAD, true, database, Workload.Setup.PARTITIONED_TLS);
-    WorkloadCalls.createSchema(workload);
-    try (Cluster cluster = new Cluster(product, 3, workload)) {
+    try (Cluster cluster =
+        Deployment.inProduction(Workload.Work.OVERLOAD, 3, database).start(product)) {
       cluster.first().ask("capacity cluster " + WARM_UP_SECONDS);
-      for (String target : List.of("cluster", "entity")) {
-        offer(cluster.first(), target, 1, 5, figures);
-        offer(cluster.first(), target, 3, 15, figures);
-        offer(cluster.first(), target, 10, 15, figures);
-      }
-      figures.add("overload, losses of quorum", (double) cluster.sum("outages"));
+      offer(cluster.first(), 1, 5, figures);
+      offer(cluster.first(), 3, 15, figures);
+      offer(cluster.first(), 7, 15, figures);
+      figures.add(name + ", losses of quorum", (double) cluster.sum("outages"));
     }
   }
 
   /** Measures the capacity each time, because it rises while the JIT compilers work. */
-  private static void offer(
-      NodeProcess node, String target, int factor, int seconds, Figures figures)
+  private void offer(NodeProcess node, int factor, int seconds, Figures figures)
       throws IOException {
     double capacity = Double.parseDouble(node.ask("capacity " + target + " " + CAPACITY_SECONDS));
     double[] counts = Stream.of(
@@ -56,7 +48,7 @@ public record Overload(String database) implements Row {
                 .split(" ", -1))
         .mapToDouble(Double::parseDouble)
         .toArray();
-    String load = "overload, " + target + " at " + factor + "x, ";
+    String load = name + " at " + factor + "x, ";
     figures.add(load + "capacity per second", capacity);
     figures.add(load + "offered, % of the capacity", 100 * counts[0] / seconds / capacity);
     figures.add(load + "answered, % of the capacity", 100 * counts[1] / seconds / capacity);

@@ -2,60 +2,54 @@ package io.supervised.comparison.row;
 
 import io.supervised.comparison.Cluster;
 import io.supervised.comparison.Product;
-import io.supervised.comparison.Workload;
+import java.io.IOException;
 import java.util.List;
 
-/**
- * A workload of YCSB on a new cluster, in two consecutive periods. The system properties {@code ycsb.split} and
- * {@code ycsb.end} give their ends in seconds.
- *
- * @param updates the share of updates, from 0 to 1
- */
-public record YcsbOperations(
-    String name, double updates, int nodes, Workload workload, Product peer) implements Row {
-  private static final int SPLIT = Integer.getInteger("ycsb.split", 45);
-  private static final int END = Integer.getInteger("ycsb.end", 81);
+/** Workloads of YCSB in a steady state, one after the other on the same cluster. */
+public record YcsbOperations(String name, Deployment deployment, List<Mix> mixes) implements Row {
 
-  public static YcsbOperations inMemory(String name, double updates) {
-    Workload workload = new Workload(Workload.Work.YCSB, true, "");
-    return new YcsbOperations(name, updates, 3, workload, Product.HAZELCAST);
+  /** A workload of YCSB, and the number of its operations before it is measured. */
+  public record Mix(String name, String operation, int warmUp) {}
+
+  // Each names the operation with its share of updates.
+  static final String A = "ycsb 0.5";
+  private static final String B = "ycsb 0.05";
+  private static final String C = "ycsb 0";
+
+  public static Row ofA(String name, Deployment deployment, int warmUp) {
+    return new YcsbOperations(name, deployment, List.of(new Mix(name, A, warmUp)));
   }
 
-  public static YcsbOperations inProduction(
-      String name, double updates, int nodes, String database) {
-    Workload workload =
-        new Workload(Workload.Work.YCSB, true, database, Workload.Setup.PARTITIONED_TLS);
-    return new YcsbOperations(name, updates, nodes, workload, Product.JDBC);
-  }
-
-  /** The same row for Supervised alone, whose entities are {@code @Pipelined}. */
-  public Row pipelined() {
-    Workload other =
-        new Workload(Workload.Work.PIPELINED_YCSB, true, workload.database(), workload.setup());
-    return new YcsbOperations(name + "-pipelined", updates, nodes, other, peer);
+  /** B and C need only a short further warm-up, because A runs all of their code. */
+  public static Row ofAToC(String name, Deployment deployment, int warmUp) {
+    return new YcsbOperations(
+        name,
+        deployment,
+        List.of(
+            new Mix(name + "-a", A, warmUp),
+            new Mix(name + "-b", B, warmUp / 5),
+            new Mix(name + "-c", C, warmUp / 5)));
   }
 
   @Override
   public List<Product> products() {
-    return workload.work() == Workload.Work.PIPELINED_YCSB
-        ? List.of(Product.SUPERVISED)
-        : List.of(Product.SUPERVISED, peer);
+    return deployment.products();
   }
 
   @Override
   public void measure(Product product, Figures figures) throws Exception {
-    if (peer == Product.JDBC) {
-      WorkloadCalls.createSchema(workload);
+    try (Cluster cluster = deployment.start(product)) {
+      insertRecords(cluster);
+      SteadyState steady = new SteadyState(deployment, cluster, figures);
+      for (Mix mix : mixes) {
+        steady.warmUp(mix.name, mix.operation, mix.warmUp);
+        steady.measure(mix.name, mix.operation);
+      }
     }
-    try (Cluster cluster = new Cluster(product, product == Product.JDBC ? 1 : nodes, workload)) {
-      cluster.first().ask("load-ycsb " + updates);
-      cluster.first().ask("balance");
-      double early = Double.parseDouble(cluster.first().ask("ycsb " + SPLIT));
-      Counts counts = new Counts(cluster);
-      double late = Double.parseDouble(cluster.first().ask("ycsb " + (END - SPLIT)));
-      figures.add(name + ", first " + SPLIT + " s, operations/s", early);
-      figures.add(name + ", " + SPLIT + " to " + END + " s, operations/s", late);
-      counts.report(name + ", an operation", late * (END - SPLIT), figures);
-    }
+  }
+
+  static void insertRecords(Cluster cluster) throws IOException {
+    cluster.first().ask("load-ycsb");
+    cluster.first().ask("balance");
   }
 }

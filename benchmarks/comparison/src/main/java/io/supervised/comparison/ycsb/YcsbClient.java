@@ -1,42 +1,35 @@
 package io.supervised.comparison.ycsb;
 
-import io.supervised.comparison.Workload;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 import site.ycsb.DB;
 import site.ycsb.WorkloadException;
 import site.ycsb.measurements.Measurements;
 import site.ycsb.workloads.CoreWorkload;
 
-/** Runs the core workload of YCSB on blocking threads. One failed operation fails the measurement. */
+/** Provides the operations of the core workload of YCSB. Each one blocks, and throws if it fails or reads a wrong value. */
 public final class YcsbClient {
-  private static final int RECORDS = Integer.getInteger("ycsb.records", 10_000);
+  public static final int RECORDS = Integer.getInteger("ycsb.records", 10_000);
 
-  private final CoreWorkload workload;
   private final DB binding;
-  private final Executor threads;
+
+  public YcsbClient(Records records) {
+    this.binding = new CheckingBinding(records);
+  }
+
+  /** Inserts the next record each time it runs. It must run {@link #RECORDS} times before any other operation. */
+  public Runnable insertion() throws WorkloadException {
+    CoreWorkload workload = coreWorkload(0);
+    return () -> workload.doInsert(binding, null);
+  }
 
   /**
-   * Inserts the records.
+   * Reads or updates a record each time it runs.
    *
-   * @param updates the share of updates, from 0 to 1; the other operations are reads
-   * @param threads has at least {@link Workload#IN_FLIGHT} threads
+   * @param updates the share of updates, from 0 to 1
    */
-  public YcsbClient(Records records, double updates, Executor threads) throws WorkloadException {
-    this.workload = coreWorkload(updates);
-    this.binding = new CheckingBinding(records);
-    this.threads = threads;
-    AtomicInteger inserted = new AtomicInteger();
-    onEachThread(() -> {
-      while (inserted.getAndIncrement() < RECORDS) {
-        workload.doInsert(binding, null);
-      }
-    });
+  public Runnable transaction(double updates) throws WorkloadException {
+    CoreWorkload workload = coreWorkload(updates);
+    return () -> workload.doTransaction(binding, null);
   }
 
   private static CoreWorkload coreWorkload(double updates) throws WorkloadException {
@@ -50,25 +43,5 @@ public final class YcsbClient {
     CoreWorkload workload = new CoreWorkload();
     workload.init(settings);
     return workload;
-  }
-
-  /** Runs for this time, and returns the mean number of operations per second. */
-  public double throughput(int seconds) {
-    LongAdder operations = new LongAdder();
-    long begun = System.nanoTime();
-    onEachThread(() -> {
-      while (System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(seconds)) {
-        workload.doTransaction(binding, null);
-        operations.increment();
-      }
-    });
-    return operations.doubleValue() * 1e9 / (double) (System.nanoTime() - begun);
-  }
-
-  private void onEachThread(Runnable loop) {
-    Stream.generate(() -> CompletableFuture.runAsync(loop, threads))
-        .limit(Workload.IN_FLIGHT)
-        .toList()
-        .forEach(CompletableFuture::join);
   }
 }
