@@ -2,6 +2,7 @@ package io.supervised.engine.base.thread;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Batch {
   private static final ThreadLocal<@Nullable Scope> CURRENT = new ThreadLocal<>();
+
+  private static final Scope URGENT = flush -> false;
 
   private Batch() {}
 
@@ -45,6 +48,23 @@ public final class Batch {
     } finally {
       CURRENT.set(outer);
     }
+  }
+
+  /** Runs work whose results are passed on by this thread, and do not wait for those of other work. */
+  public static <T> T urgently(Supplier<T> work) {
+    Scope outer = CURRENT.get();
+    CURRENT.set(URGENT);
+    try {
+      return work.get();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  /** Whether this thread is within {@link #urgently}, and in no later scope that may hold its flushes back. */
+  public static boolean isUrgent() {
+    Scope scope = CURRENT.get();
+    return URGENT.equals(scope instanceof Collector collector ? collector.outer : scope);
   }
 
   /**

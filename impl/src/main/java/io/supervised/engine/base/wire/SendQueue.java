@@ -33,6 +33,9 @@ public final class SendQueue {
   private boolean draining;
   private boolean moreExpected;
 
+  /** Whether the draining thread has taken a message, which no other may overtake. */
+  private boolean drainHasBegun;
+
   /** The most frames in a recent message, less one for each message since. */
   private volatile int recentFrames;
 
@@ -84,12 +87,16 @@ public final class SendQueue {
    * As {@link #send(byte[])}.
    *
    * @param expectMore whether further frames are likely to follow at once. Unless its {@link Batch} has several,
-   *     another thread then sends the frame, with those that arrive while it wakes up.
+   *     another thread then sends the frame, with those that arrive while it wakes up. An {@linkplain Batch#urgently
+   *     urgent} frame waits for no other.
    */
   public synchronized boolean send(byte[] frame, boolean expectMore) {
+    if (Batch.isUrgent() && !drainHasBegun && !isBehind(frame.length)) {
+      return sendWithQueued(frame);
+    }
     boolean later = draining || Batch.defer(flush);
     moreExpected = expectMore;
-    if (!later && !expectMore && frames.isEmpty() && !channel.isBehind(to, frame.length)) {
+    if (!later && !expectMore && frames.isEmpty() && !isBehind(frame.length)) {
       return channel.sendAtOnce(to, frame);
     } else if (!channel.reaches(to)) {
       return false;
@@ -107,10 +114,23 @@ public final class SendQueue {
     return true;
   }
 
+  private synchronized boolean sendWithQueued(byte[] frame) {
+    frames.add(frame);
+    bytes += frame.length;
+    boolean sent = true;
+    while (!frames.isEmpty()) {
+      sent = channel.sendAtOnce(to, nextMessage());
+    }
+    return sent;
+  }
+
+  private boolean isBehind(int further) {
+    return channel.isBehind(to, (int) Math.min(bytes + further, Integer.MAX_VALUE / 2));
+  }
+
   private synchronized void flush() {
     while (!draining && !frames.isEmpty()) {
-      if ((moreExpected && frames.size() < SEVERAL_FRAMES)
-          || channel.isBehind(to, (int) Math.min(bytes, Integer.MAX_VALUE / 2))) {
+      if ((moreExpected && frames.size() < SEVERAL_FRAMES) || isBehind(0)) {
         beginDraining();
       } else {
         // on failure the process is gone, and the frames are obsolete
@@ -145,6 +165,7 @@ public final class SendQueue {
 
   private synchronized byte @Nullable [] nextToDrain() {
     draining = !frames.isEmpty();
+    drainHasBegun = draining;
     return draining ? nextMessage() : null;
   }
 

@@ -3,6 +3,7 @@ package io.supervised.engine.child.commit;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.child.bean.ObservedInstance;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Runs one call and commits or rolls back its changes before the caller gets the result. Used by one thread at a time.
  */
 public final class CallCommit {
+  private static final int WAITING_IF_POPULAR = 3;
+
   /** Results that are immutable, and whose serialization runs no code of the application. */
   private static final Set<Class<?>> PLAIN =
       Set.of(Boolean.class, Integer.class, Long.class, Double.class, String.class, UUID.class);
@@ -313,7 +316,12 @@ public final class CallCommit {
       return result;
     }
     StateKeeper keeper = child.requireKeeper();
-    CompletableFuture<WriteOutcome> write = keeper.replication().write();
+    // The commits of a popular child follow each other, so each delay adds up for its waiting
+    // calls.
+    boolean popular = !mode.pipelined() && child.turn().waiting() >= WAITING_IF_POPULAR;
+    CompletableFuture<WriteOutcome> write = popular
+        ? Batch.urgently(keeper.replication()::write)
+        : keeper.replication().write();
     events.commitAfter(write);
     child.turn().commitBegan(mode, write);
     if (write.isDone()

@@ -87,6 +87,9 @@ public interface CommitContext {
      */
     Executor extendTurn();
 
+    /** The number of calls that wait for the turn. */
+    int waiting();
+
     /** Reports the write for which the reply of a call waits. */
     void commitBegan(CallMode mode, CompletionStage<WriteOutcome> write);
 

@@ -7,6 +7,7 @@ import io.supervised.engine.base.thread.Batch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ class SendQueueTest {
 
   private final List<Integer> sent = new ArrayList<>();
   private final Queue<Runnable> drains = new ArrayDeque<>();
+  private final Queue<Runnable> beforeSending = new ArrayDeque<>();
   private int messages;
   private boolean behind;
   private boolean outOfThreads;
@@ -24,6 +26,7 @@ class SendQueueTest {
 
     @Override
     public boolean send(UUID to, byte[] frame) {
+      Optional.ofNullable(beforeSending.poll()).ifPresent(Runnable::run);
       messages++;
       SendQueue.unpack(
           to,
@@ -65,6 +68,37 @@ class SendQueueTest {
     drains.remove().run();
     assertThat(sent).containsExactly(1, 2);
     assertThat(messages).isOne();
+  }
+
+  @Test
+  void an_urgent_frame_takes_the_waiting_ones_along() {
+    queue.send(new byte[] {1}, true);
+
+    assertThat(Batch.urgently(() -> queue.send(new byte[] {2}, true))).isTrue();
+
+    assertThat(sent).containsExactly(1, 2);
+    drains.remove().run();
+    assertThat(messages).isOne();
+  }
+
+  @Test
+  void an_urgent_frame_waits_for_a_peer_that_is_behind() {
+    behind = true;
+    assertThat(Batch.urgently(() -> send(1))).isTrue();
+    assertThat(sent).isEmpty();
+
+    drains.remove().run();
+    assertThat(sent).containsExactly(1);
+  }
+
+  @Test
+  void an_urgent_frame_does_not_overtake_a_message_that_another_thread_has_taken() {
+    queue.send(new byte[] {1}, true);
+    beforeSending.add(() -> assertThat(Batch.urgently(() -> send(2))).isTrue());
+
+    drains.remove().run();
+
+    assertThat(sent).containsExactly(1, 2);
   }
 
   @Test
