@@ -48,8 +48,7 @@ final class CallOutbox {
   private boolean probing; // one call at a time, until the host runs or keeps one
   private boolean backingOff;
   private @Nullable NodeId awaited; // the host in whose line it last was
-  private boolean
-      inTurn; // the sweep has ended the last backoff, and no call has been answered since
+  private boolean inTurn; // the sweep has retried it, and no call has been answered since
   private long lastAllowed; // no call with a greater number may be sent yet
   private long earliestExpiry;
   private OptionalLong probedAt = OptionalLong.empty(); // while the probe has no timer

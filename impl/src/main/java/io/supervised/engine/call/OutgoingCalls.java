@@ -1,14 +1,17 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.call.admission.Decision;
 import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.ChildLocations;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -161,7 +164,7 @@ final class OutgoingCalls {
         outbox.failWaiting(call -> !call.isRepeatable(), outcomes::quorumLost);
       }
     }
-    waiting.takeDue().forEach(CallOutbox::retryInTurn);
+    retryEach(waiting.takeDue(), CallOutbox::retryInTurn);
   }
 
   void expire(String child, long now) {
@@ -181,7 +184,12 @@ final class OutgoingCalls {
 
   /** Retries the calls that wait for a node. */
   void retry(NodeId host) {
-    waiting.takeAll(host).forEach(CallOutbox::retry);
+    retryEach(waiting.takeAll(host), CallOutbox::retry);
+  }
+
+  /** Each has a task of its own, so that a failure strands no other one outside its line. */
+  private static void retryEach(List<CallOutbox> taken, Consumer<CallOutbox> retry) {
+    Batch.run(() -> taken.forEach(outbox -> Batch.runAtEnd(() -> retry.accept(outbox))));
   }
 
   /** Handles a node that runs no more calls; those that it has not answered did not run. */

@@ -71,6 +71,15 @@ class OverloadedHostTest {
     assertAllAnswered();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 500, 1_500, 3_000, 4_500})
+  void a_pause_within_a_burst_that_still_fits_causes_no_refusal(int pausedCall) {
+    latency = child -> inQueue("node", received == pausedCall ? 2_600 : received % 3 == 0 ? 1 : 0);
+    offer(600_000, 10);
+
+    assertAllAnswered();
+  }
+
   @Test
   void a_burst_after_a_flood_is_served() {
     offer(3 * CAPACITY, 8_000);

@@ -13,9 +13,10 @@ import java.util.concurrent.TimeUnit;
  * Limits the calls that have been sent to one node, and keeps the others unsent. That node then works at its capacity
  * however great the load is, and a call that becomes too late has certainly not run.
  *
- * <p>The first limit is the number of calls that a node runs at once. While calls wait, each round of answers changes the limit, by the latency of its fastest answer. If a long latency
- * has followed the last change up or down, it comes from a queue, and the limit shrinks. Otherwise it is that of the
- * methods themselves, and the limit grows until it allows more than the best recent throughput. Thread-safe.
+ * <p>The first limit is the number of calls that a node runs at once. While calls wait, each round of answers changes the
+ * limit, by the latency of its fastest answer. If a long latency has followed the last change up or down, it comes from a
+ * queue, and the limit shrinks. Otherwise it is that of the methods themselves, and the limit grows back. It always allows
+ * more than the best recent throughput at the lowest latency. Thread-safe.
  */
 final class SendWindow {
 
@@ -62,6 +63,7 @@ final class SendWindow {
   // the closed rounds
   private boolean isMeasured;
   private long latency;
+  private long latencyBefore;
   private long lowestLatency = Long.MAX_VALUE;
   private long longestLatency;
   private double bestRate; // per nanosecond; it halves within a deadline
@@ -87,8 +89,7 @@ final class SendWindow {
   /** Adds a call, and {@linkplain Outgoing#allowSending allows it to be sent} unless it must wait. */
   synchronized Place enter(Outgoing call, long now) {
     Place place = new Place(call);
-    // Calls that wait in the mailboxes of a few slow children must not keep those to other children
-    // unsent.
+    // The calls to a few slow children must not keep those to others unsent.
     int toChild = byChild.merge(call.child(), 1, Integer::sum);
     boolean hasFairPart = toChild <= limit / byChild.size();
     boolean ofRareMethod = byMethod.merge(call.methodKey(), 1, Integer::sum) <= FEW_CALLS;
@@ -115,6 +116,9 @@ final class SendWindow {
       setLimit(Math.max(limit, 2 * sent));
       lastProgress = now;
     }
+    if (hasLongQueue(now)) {
+      strainedUntil = Overload.endAfter(now, waiting.iterator().next().call.timeoutNanos());
+    }
     for (Iterator<Place> first = waiting.iterator(); first.hasNext(); first.remove()) {
       Place place = first.next();
       Outgoing call = place.call;
@@ -135,7 +139,9 @@ final class SendWindow {
   /** A burst may use all its time. Once calls are late anyway, only those are sent that have a margin. */
   private long timeNeeded(long timeout, long now) {
     long withMargin = longestLatency + (long) (timeout * ServiceTimes.MARGIN_SHARE);
-    return strainedUntil - now > 0 ? Math.max(latency, Math.min(withMargin, timeout / 2)) : latency;
+    return strainedUntil - now > 0
+        ? Math.max(latency, Math.min(withMargin, timeout / 2))
+        : Math.min(latency, latencyBefore); // a pause raises only one of them
   }
 
   /** To be called once for each place. */
@@ -183,6 +189,7 @@ final class SendWindow {
       adjustLimit(timeout);
     }
     isMeasured = true;
+    latencyBefore = latency;
     latency = fastest;
     longestLatency = slowest;
     roundStart = now;
@@ -215,7 +222,8 @@ final class SendWindow {
     }
     Outgoing oldest = waiting.iterator().next().call;
     long timeout = oldest.timeoutNanos();
-    return oldest.deadline() - now < timeout * (1 - LONG_QUEUE_SHARE)
+    return latencyBefore > 0 // the first round begins before the first answer
+        && oldest.deadline() - now < timeout * (1 - LONG_QUEUE_SHARE)
         && waiting.size() > bestRate * timeout;
   }
 
