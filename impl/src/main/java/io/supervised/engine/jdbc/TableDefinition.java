@@ -86,6 +86,13 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
     String catalog = connection.getCatalog();
     String schema = connection.getSchema();
     String table = database.storesUpperCaseIdentifiers() ? name.toUpperCase(Locale.ROOT) : name;
+    // The table comes first, because another thread or node may create it between the two queries.
+    try (ResultSet tables =
+        database.getTables(catalog, schema, table, new String[] {"TABLE", "BASE TABLE"})) {
+      if (!tables.next()) {
+        return false;
+      }
+    }
     try (ResultSet indexes = database.getIndexInfo(catalog, schema, table, true, true)) {
       while (indexes.next()) {
         if (indexes.getShort("TYPE") != DatabaseMetaData.tableIndexStatistic
@@ -94,9 +101,6 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
         }
       }
     }
-    try (ResultSet tables =
-        database.getTables(catalog, schema, table, new String[] {"TABLE", "BASE TABLE"})) {
-      return tables.next();
-    }
+    return true;
   }
 }

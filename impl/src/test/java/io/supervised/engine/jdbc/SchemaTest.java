@@ -16,8 +16,12 @@ import io.supervised.engine.testing.LogCapture;
 import io.supervised.launcher.DatabaseKind;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -92,6 +96,30 @@ class SchemaTest {
         .isEmpty();
     check(database.source());
     assertThatMissingKeyIsFound(database.source(), "PRIMARY KEY");
+  }
+
+  @Test
+  void a_table_that_is_created_during_the_check_does_not_lack_its_key() throws SQLException {
+    try (Connection real = database.source().getConnection()) {
+      DatabaseMetaData creating = proxy(DatabaseMetaData.class, (proxy, method, arguments) -> {
+        Object result = method.invoke(real.getMetaData(), arguments);
+        if (result instanceof ResultSet) {
+          Tables.TIE_BREAKER.createIfMissing(real);
+        }
+        return result;
+      });
+      Connection checking = proxy(
+          Connection.class,
+          (proxy, method, arguments) ->
+              method.getName().equals("getMetaData") ? creating : method.invoke(real, arguments));
+
+      assertThat(Tables.TIE_BREAKER.lacksKey(checking)).isFalse();
+    }
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(
+        Proxy.newProxyInstance(SchemaTest.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   private static void assertThatMissingKeyIsFound(DataSource source, String key) throws Exception {
