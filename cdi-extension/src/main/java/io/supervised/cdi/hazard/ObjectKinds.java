@@ -100,6 +100,12 @@ public final class ObjectKinds {
       type -> Declarations.typesOf(type).stream()
           .anyMatch(each -> !isOfJdk(each) && ClassFiles.takesLocks(each)));
 
+  private static final ClassValue<Boolean> CONCURRENT_CONTAINER = cached(
+      true,
+      type -> isContainer(type)
+          && CallGraph.<Class<?>>closure(Stream.of(type), ObjectKinds::typesWithin).stream()
+              .anyMatch(each -> isThreadSafe(each) || takesLocks(each)));
+
   private static final ClassValue<Boolean> SERVICE = cached(
       true,
       type -> Stream.concat(Stream.of(type), fieldsOf(type).stream().map(Field::getType))
@@ -158,6 +164,21 @@ public final class ObjectKinds {
   /** Whether a method of the class takes a lock, which its declarations need not show. */
   public static boolean takesLocks(Class<?> type) {
     return TAKES_LOCKS.get(type);
+  }
+
+  /** Whether it is a container with a thread-safe supertype or part, such as the segments of a cache. */
+  public static boolean isConcurrentContainer(Class<?> type) {
+    return CONCURRENT_CONTAINER.get(type);
+  }
+
+  private static Stream<Class<?>> typesWithin(Class<?> type) {
+    if (type.isArray()) {
+      return Stream.of(type.getComponentType());
+    }
+    return isOfJdk(type)
+        ? Stream.empty()
+        : Stream.concat(
+            Declarations.typesOf(type).stream(), fieldsOf(type).stream().map(Field::getType));
   }
 
   static boolean isCursorByType(Class<?> type) {

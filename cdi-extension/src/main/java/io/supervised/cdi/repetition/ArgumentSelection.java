@@ -121,7 +121,9 @@ final class ArgumentSelection implements ObjectSnapshot.Selection {
 
   @Override
   public boolean isThreadSafe(Class<?> type) {
-    return ObjectKinds.isThreadSafe(type) || (isOfLibrary(type) && ObjectKinds.takesLocks(type));
+    return ObjectKinds.isThreadSafe(type)
+        || (isOfLibrary(type)
+            && (ObjectKinds.takesLocks(type) || ObjectKinds.isConcurrentContainer(type)));
   }
 
   /** Whether a part belongs to an object of another archive. */

@@ -10,10 +10,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.MapMaker;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
 import com.google.common.math.StatsAccumulator;
 import com.google.common.util.concurrent.AtomicLongMap;
 import com.google.common.util.concurrent.RateLimiter;
@@ -349,6 +355,18 @@ class OriginalArgumentsTest {
     @AcceptUnsafe("SUPV08623")
     String writeAccepted(ObjectMapper mapper) throws IOException {
       return serialize(mapper);
+    }
+
+    void putInCache(Cache<String, Long> cache) {
+      cache.put("tea", 1L);
+    }
+
+    void putInMap(Map<String, Long> map) {
+      map.put("tea", 1L);
+    }
+
+    void addToCounts(Multiset<String> counts) {
+      counts.add("tea");
     }
 
     int ignore(Order order, Object tool) {
@@ -697,6 +715,29 @@ class OriginalArgumentsTest {
     repeat(() -> shared.put("cake", 1L), "count", shared);
 
     assertThat(shared.get("cake")).containsExactly(1L);
+  }
+
+  @Test
+  void a_container_of_a_library_with_thread_safe_parts_keeps_the_writes_of_others() {
+    Cache<String, Long> cache = CacheBuilder.newBuilder().build();
+    Map<String, Long> map = new MapMaker().weakKeys().makeMap();
+    Multiset<String> counts = ConcurrentHashMultiset.create();
+
+    assertWarns(() -> repeat(() -> cache.put("cake", 1L), "putInCache", cache));
+    assertWarns(() -> repeat(() -> map.put("cake", 1L), "putInMap", map));
+    assertWarns(() -> repeat(() -> counts.add("cake"), "addToCounts", counts));
+
+    assertThat(List.of(cache.asMap().keySet(), map.keySet(), counts.elementSet()))
+        .containsOnly(Set.of("tea", "cake"));
+  }
+
+  @Test
+  void a_plain_container_of_a_library_is_reset() {
+    Multiset<String> counts = HashMultiset.create();
+
+    repeat("addToCounts", counts);
+
+    assertThat(counts).isEmpty();
   }
 
   @Test
