@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.call.frame.CallId;
+import io.supervised.engine.call.location.WaitingOutboxes;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.member.NodeId;
@@ -64,7 +65,7 @@ final class CallOutbox {
    */
   record Shared(
       Map<String, CallOutbox> outboxes,
-      WaitingOutboxes waiting,
+      WaitingOutboxes<CallOutbox> waiting,
       CallStreams streams,
       LocalCallContext local,
       int capacity) {}

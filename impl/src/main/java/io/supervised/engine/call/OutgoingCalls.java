@@ -4,6 +4,7 @@ import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.call.admission.Decision;
 import io.supervised.engine.call.frame.RefusalReason;
 import io.supervised.engine.call.location.ChildLocations;
+import io.supervised.engine.call.location.WaitingOutboxes;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.core.member.NodeId;
 import java.util.Collection;
@@ -29,7 +30,7 @@ final class OutgoingCalls {
   private final CallSweeper sweep;
 
   private final Map<String, CallOutbox> outboxes = new ConcurrentHashMap<>();
-  private final WaitingOutboxes waiting = new WaitingOutboxes();
+  private final WaitingOutboxes<CallOutbox> waiting = new WaitingOutboxes<>();
   private final CallOutbox.Shared shared;
   private volatile boolean closed;
 

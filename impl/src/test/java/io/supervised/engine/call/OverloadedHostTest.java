@@ -158,6 +158,18 @@ class OverloadedHostTest {
     assertThat(lastOfChild).containsKey("idle");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 25})
+  void a_long_queue_of_one_child_does_not_wait_for_an_earlier_burst_to_others(int millis) {
+    latency = child -> inQueue(child, child.equals("deep") ? millis : 200);
+    children = () -> "child-" + caller.made % 150;
+    offer(300_000, 10);
+    children = () -> "deep";
+    offer(400_000 / millis, 10);
+
+    assertAllAnswered();
+  }
+
   @Test
   void a_call_of_another_flow_takes_the_unsent_calls_to_its_child_along() {
     offer(7 * CAPACITY, 2_000);

@@ -38,7 +38,7 @@ public class RecordingBean {
     return List.copyOf(WRITTEN.getOrDefault(child + " " + caller, new ConcurrentLinkedQueue<>()));
   }
 
-  int write(String caller, int number) {
+  public int write(String caller, int number) {
     WRITTEN
         .computeIfAbsent(self.name() + " " + caller, none -> new ConcurrentLinkedQueue<>())
         .add(number);

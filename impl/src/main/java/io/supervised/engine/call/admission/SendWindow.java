@@ -1,8 +1,10 @@
 package io.supervised.engine.call.admission;
 
 import io.supervised.engine.call.admission.Admission.Outgoing;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,8 @@ final class SendWindow {
   private static final int FEW_CALLS = 8;
 
   private final Set<Place> waiting = new LinkedHashSet<>();
-  private final Map<String, Integer> byChild = new HashMap<>();
+  private final Map<String, Receiver> byChild = new HashMap<>();
+  private final List<Receiver> answeredSinceRelease = new ArrayList<>();
   private final Map<Long, Integer> byMethod = new HashMap<>();
   private int sent;
   private long lastProgress;
@@ -71,12 +74,22 @@ final class SendWindow {
   /** A call from its admission to its end. */
   static final class Place {
     private final Outgoing call;
+    private final Receiver receiver;
     private boolean counted;
     private long sentAt;
 
-    private Place(Outgoing call) {
+    private Place(Outgoing call, Receiver receiver) {
       this.call = call;
+      this.receiver = receiver;
     }
+  }
+
+  /** The calls to one child. */
+  private static final class Receiver {
+    final Deque<Place> waiting = new ArrayDeque<>(0);
+    int calls;
+    int sent;
+    int answersSinceRelease;
   }
 
   SendWindow(long now) {
@@ -88,21 +101,27 @@ final class SendWindow {
 
   /** Adds a call, and {@linkplain Outgoing#allowSending allows it to be sent} unless it must wait. */
   synchronized Place enter(Outgoing call, long now) {
-    Place place = new Place(call);
-    // The calls to a few slow children must not keep those to others unsent.
-    int toChild = byChild.merge(call.child(), 1, Integer::sum);
-    boolean hasFairPart = toChild <= limit / byChild.size();
+    Receiver receiver = byChild.computeIfAbsent(call.child(), first -> new Receiver());
+    Place place = new Place(call, receiver);
+    boolean hasFairPart = ++receiver.calls <= fairPart();
     boolean ofRareMethod = byMethod.merge(call.methodKey(), 1, Integer::sum) <= FEW_CALLS;
     if (hasFairPart || ofRareMethod || (waiting.isEmpty() && sent < limit)) {
       send(place, now);
     } else {
       waiting.add(place);
+      receiver.waiting.add(place);
       neededUntil = Overload.endAfter(now, call.timeoutNanos());
     }
     return place;
   }
 
+  /** Each child may have so many sent calls, so that it does not stay idle because others have long queues. */
+  private int fairPart() {
+    return limit / Math.max(1, byChild.size());
+  }
+
   private void send(Place place, long now) {
+    place.receiver.sent++;
     place.counted = true;
     place.sentAt = now;
     sent++;
@@ -117,23 +136,49 @@ final class SendWindow {
       lastProgress = now;
     }
     if (hasLongQueue(now)) {
-      strainedUntil = Overload.endAfter(now, waiting.iterator().next().call.timeoutNanos());
+      strainedUntil = Overload.endAfter(now, oldest().call.timeoutNanos());
     }
-    for (Iterator<Place> first = waiting.iterator(); first.hasNext(); first.remove()) {
-      Place place = first.next();
-      Outgoing call = place.call;
-      if (call.isSent()) {
-        continue; // a later call to its child has taken it along
-      } else if (call.deadline() - now < timeNeeded(call.timeoutNanos(), now)) {
-        strainedUntil = Overload.endAfter(now, call.timeoutNanos());
-        late.add(call);
-      } else if (sent < limit) {
-        send(place, now);
-        allowed.add(call);
-      } else {
-        return;
+    for (Receiver receiver : answeredSinceRelease) {
+      // A fast child needs enough calls to be busy until the next release.
+      int part = Math.max(fairPart(), 2 * (receiver.answersSinceRelease - 1));
+      receiver.answersSinceRelease = 0;
+      while (!receiver.waiting.isEmpty() && receiver.sent < part) {
+        release(receiver.waiting.element(), allowed, late, now);
       }
     }
+    answeredSinceRelease.clear();
+    while (!waiting.isEmpty()
+        && (sent < limit || oldest().call.isSent() || isLate(oldest(), now))) {
+      release(oldest(), allowed, late, now);
+    }
+  }
+
+  private void release(Place place, List<Outgoing> allowed, List<Outgoing> late, long now) {
+    stopWaiting(place);
+    Outgoing call = place.call;
+    if (call.isSent()) {
+      return; // a later call to its child has taken it along
+    } else if (isLate(place, now)) {
+      strainedUntil = Overload.endAfter(now, call.timeoutNanos());
+      late.add(call);
+    } else {
+      send(place, now);
+      allowed.add(call);
+    }
+  }
+
+  private Place oldest() {
+    return waiting.iterator().next();
+  }
+
+  private void stopWaiting(Place place) {
+    if (waiting.remove(place)) {
+      place.receiver.waiting.remove(place);
+    }
+  }
+
+  private boolean isLate(Place place, long now) {
+    return place.call.deadline() - now < timeNeeded(place.call.timeoutNanos(), now);
   }
 
   /** A burst may use all its time. Once calls are late anyway, only those are sent that have a margin. */
@@ -147,13 +192,20 @@ final class SendWindow {
   /** To be called once for each place. */
   synchronized void leave(Place place, long now) {
     Outgoing call = place.call;
-    byChild.computeIfPresent(call.child(), (same, count) -> count == 1 ? null : count - 1);
+    Receiver receiver = place.receiver;
+    if (--receiver.calls == 0) {
+      byChild.remove(call.child());
+    }
     byMethod.computeIfPresent(call.methodKey(), (same, count) -> count == 1 ? null : count - 1);
     if (!place.counted) {
-      waiting.remove(place);
+      stopWaiting(place);
       return;
     }
     sent--;
+    receiver.sent--;
+    if (!receiver.waiting.isEmpty() && receiver.answersSinceRelease++ == 0) {
+      answeredSinceRelease.add(receiver);
+    }
     if (now - call.deadline() >= 0) {
       strainedUntil = Overload.endAfter(now, call.timeoutNanos());
     }
@@ -220,7 +272,7 @@ final class SendWindow {
     if (waiting.isEmpty()) {
       return false;
     }
-    Outgoing oldest = waiting.iterator().next().call;
+    Outgoing oldest = oldest().call;
     long timeout = oldest.timeoutNanos();
     return latencyBefore > 0 // the first round begins before the first answer
         && oldest.deadline() - now < timeout * (1 - LONG_QUEUE_SHARE)

@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.call.location;
 
 import io.supervised.engine.core.member.NodeId;
 import java.util.ArrayList;
@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
  * The outboxes that could not deliver a call, in one line for each host. Most in a line wait for the same event, such as
  * the end of a failover. Each sweep therefore retries only a few, and each of them that succeeds gives further ones a
  * turn. Thread-safe; it calls no outbox.
+ *
+ * @param <O> the class of the outboxes
  */
-final class WaitingOutboxes {
+public final class WaitingOutboxes<O> {
 
   /** A line up to this length is retried in each sweep. */
-  static final int SHORT_LINE = 32;
+  private static final int SHORT_LINE = 32;
 
   /** Each outbox of a longer line has a turn within this many sweeps, because it may wait for an event of its own. */
   private static final int MAX_SWEEPS = 50;
@@ -28,8 +30,8 @@ final class WaitingOutboxes {
 
   private final Map<@Nullable NodeId, Line> lines = new HashMap<>();
 
-  private static final class Line {
-    final Set<CallOutbox> outboxes = new LinkedHashSet<>();
+  private final class Line {
+    final Set<O> outboxes = new LinkedHashSet<>();
     int furtherTurns;
   }
 
@@ -38,13 +40,13 @@ final class WaitingOutboxes {
    *
    * @param host null if its child has none
    */
-  synchronized boolean add(@Nullable NodeId host, CallOutbox outbox) {
-    Set<CallOutbox> line = lines.computeIfAbsent(host, first -> new Line()).outboxes;
+  public synchronized boolean add(@Nullable NodeId host, O outbox) {
+    Set<O> line = lines.computeIfAbsent(host, first -> new Line()).outboxes;
     line.add(outbox);
     return line.size() <= SHORT_LINE;
   }
 
-  synchronized void remove(@Nullable NodeId host, CallOutbox outbox) {
+  public synchronized void remove(@Nullable NodeId host, O outbox) {
     Line line = lines.get(host);
     if (line != null) {
       line.outboxes.remove(outbox);
@@ -52,7 +54,7 @@ final class WaitingOutboxes {
   }
 
   /** Reports that an outbox has got further in the turn that it had in the line of that host. */
-  synchronized void onSuccess(@Nullable NodeId host) {
+  public synchronized void onSuccess(@Nullable NodeId host) {
     Line line = lines.get(host);
     if (line != null) {
       line.furtherTurns += TURNS_AFTER_SUCCESS;
@@ -60,21 +62,19 @@ final class WaitingOutboxes {
   }
 
   /** Removes and returns all that wait for a host. */
-  synchronized List<CallOutbox> takeAll(NodeId host) {
+  public synchronized List<O> takeAll(NodeId host) {
     Line line = lines.remove(host);
     return line == null ? List.of() : List.copyOf(line.outboxes);
   }
 
   /** Removes and returns those that have a turn in this sweep. */
-  synchronized List<CallOutbox> takeDue() {
-    List<CallOutbox> due = new ArrayList<>();
+  public synchronized List<O> takeDue() {
+    List<O> due = new ArrayList<>();
     lines.values().removeIf(line -> line.outboxes.isEmpty());
     for (Line line : lines.values()) {
       int turns = Math.max(SHORT_LINE, line.outboxes.size() / MAX_SWEEPS) + line.furtherTurns;
       line.furtherTurns = 0;
-      for (Iterator<CallOutbox> first = line.outboxes.iterator();
-          turns > 0 && first.hasNext();
-          turns--) {
+      for (Iterator<O> first = line.outboxes.iterator(); turns > 0 && first.hasNext(); turns--) {
         due.add(first.next());
         first.remove();
       }
