@@ -100,7 +100,7 @@ public final class Admission {
     var unused = call.outcome().thenRun(() -> memory.release(call.size()));
     if (host != null && call.mayStayUnsent()) {
       Runnable leave = flows.enterWindow(host, call, clock);
-      var alsoUnused = call.outcome().thenRun(leave);
+      var unusedAtEnd = call.outcome().thenRun(leave);
     } else {
       call.allowSending();
     }
