@@ -253,12 +253,12 @@ final class IncomingCalls {
   Blocker blockerOf(NodeId caller, CallId id, String child) {
     Reservation unit =
         local.children().host().flatMap(host -> host.reservationOf(child)).orElse(null);
-    if (id.equals(CallId.NONE)) {
-      return new Blocker(child, false, unit);
-    }
     IncomingCall call = unanswered.get(new CallKey(caller, id));
     if (call == null) {
-      return null;
+      // A call that has just been refused is unsent again.
+      return id.equals(CallId.NONE) || isBroken(caller, id)
+          ? new Blocker(child, false, unit)
+          : null;
     }
     boolean begun = call.hasBegun();
     return new Blocker(call.execution(), begun, begun ? null : unit);
@@ -305,8 +305,12 @@ final class IncomingCalls {
 
   /** In a broken stream, the call would overtake a refused one. */
   boolean mayBegin(Arrival arrival) {
-    Set<Long> broken = brokenStreams.get(arrival.caller());
-    return !closed && (broken == null || !broken.contains(arrival.id().stream()));
+    return !closed && !isBroken(arrival.caller(), arrival.id());
+  }
+
+  private boolean isBroken(NodeId caller, CallId id) {
+    Set<Long> broken = brokenStreams.get(caller);
+    return broken != null && broken.contains(id.stream());
   }
 
   void breakStreamOf(Arrival refused) {

@@ -50,6 +50,7 @@ class DeadlockDetectorTest {
       "a1", IDS.get(0), "a2", IDS.get(0), "b1", IDS.get(1), "b2", IDS.get(1), "c1", IDS.get(2));
 
   private final AtomicLong clock = new AtomicLong();
+  private final AtomicInteger frames = new AtomicInteger();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final Map<NodeId, Node> nodes = new ConcurrentHashMap<>();
@@ -98,6 +99,11 @@ class DeadlockDetectorTest {
     List<Future<String>> starting = List.of(
         runAsChild("a1", together, node -> node.call("b1", "answer", "")),
         runAsChild("b1", together, node -> node.call("a1", "answer", "")));
+    // After their first refusals, the calls are retried in the same sweeps that send the probes.
+    await().atMost(SOON).until(() -> {
+      nodes.values().forEach(node -> node.calls.sweep());
+      return frames.get() > 60;
+    });
     assertThat(awaitOutcomes(starting))
         .satisfiesOnlyOnce(end -> assertThat(end).contains("SUPV00182", "b1 -> a1 -> b1"))
         .contains("answer");
@@ -305,6 +311,7 @@ class DeadlockDetectorTest {
     @Override
     public boolean send(UUID to, byte[] frame) {
       Node receiver = requireNonNull(nodes.get(new NodeId(to)));
+      frames.incrementAndGet();
       receiver.arrivals.execute(
           () -> receiver.calls.receive(id.incarnation(), frame, 0, frame.length));
       return true;
