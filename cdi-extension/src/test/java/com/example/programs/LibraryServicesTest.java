@@ -2,6 +2,8 @@ package com.example.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.supervised.Entities;
 import io.supervised.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,6 +26,13 @@ class LibraryServicesTest extends Programs {
       long cents = prices.applyAsLong("tea");
       accounts.get(payer).withdraw(cents);
       accounts.get(payee).deposit(cents);
+    }
+
+    @UnitOfWork
+    public void buyAndCache(String payer, String payee, Cache<String, Long> prices) {
+      prices.put("tea", 10L);
+      accounts.get(payer).withdraw(10);
+      accounts.get(payee).deposit(10);
     }
 
     @UnitOfWork
@@ -71,6 +80,16 @@ class LibraryServicesTest extends Programs {
   @Test
   void a_service_asks_its_servers_in_turn(Shop shop) throws Exception {
     buyWith(shop, Services.load(Services.Balancer.class));
+  }
+
+  @Test
+  void a_shared_cache_keeps_the_entry_of_another_thread(Shop shop) throws Exception {
+    Cache<String, Long> prices = CacheBuilder.newBuilder().build();
+
+    inConflict(() -> shop.buyAndCache(payer, payee, prices), () -> prices.put("cake", 30L));
+
+    assertMoved(10);
+    assertThat(prices.asMap()).containsOnlyKeys("tea", "cake");
   }
 
   @Test
