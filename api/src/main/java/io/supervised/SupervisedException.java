@@ -9,6 +9,10 @@ public class SupervisedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
+  /** Whether this is a refusal on a thread whose effects the node did not record. */
+  @SuppressWarnings("UnusedVariable") // the engine has a handle to it
+  private transient volatile boolean unobserved;
+
   /**
    * Creates an exception without a cause.
    *

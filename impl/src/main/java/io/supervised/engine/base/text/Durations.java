@@ -1,6 +1,7 @@
 package io.supervised.engine.base.text;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -78,10 +79,11 @@ public final class Durations {
       return parts.toString();
     }
     for (String unit : List.of("d", "h", "m")) {
-      long length = Objects.requireNonNull(UNITS.get(unit)).getDuration().toSeconds();
-      BigDecimal[] wholeAndRest = seconds.divideAndRemainder(BigDecimal.valueOf(length));
-      addPart(parts, wholeAndRest[0], unit);
-      seconds = wholeAndRest[1];
+      BigDecimal length = BigDecimal.valueOf(
+          Objects.requireNonNull(UNITS.get(unit)).getDuration().toSeconds());
+      BigDecimal whole = seconds.divide(length, 0, RoundingMode.DOWN);
+      addPart(parts, whole, unit);
+      seconds = seconds.subtract(whole.multiply(length));
     }
     addPart(parts, seconds, "s");
     return parts.toString();

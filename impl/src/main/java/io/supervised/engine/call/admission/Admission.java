@@ -93,31 +93,34 @@ public final class Admission {
     }
     boolean ordinary = kind == CallKind.ORDINARY;
     Object host = ordinary && calledChildren > BUSY_NODE ? cluster.hostOf(call.child()) : null;
-    if (!joinFlows(call, ordinary && ahead >= BUSY_CHILD, host)) {
+    Flows.InFlight inFlight = joinFlows(call, ordinary && ahead >= BUSY_CHILD, host);
+    if (inFlight == null) {
       return refuseForTime(call.child());
     }
     memory.retain(call.size());
-    var unused = call.outcome().thenRun(() -> memory.release(call.size()));
-    if (host != null && call.mayStayUnsent()) {
-      Runnable leave = flows.enterWindow(host, call, clock);
-      var unusedAtEnd = call.outcome().thenRun(leave);
-    } else {
+    Runnable leaveWindow =
+        host != null && call.mayStayUnsent() ? flows.enterWindow(host, call, clock) : null;
+    if (leaveWindow == null) {
       call.allowSending();
     }
+    var unused = call.outcome().thenRun(() -> end(call, inFlight, leaveWindow));
     return Decision.ADMIT;
   }
 
-  /** The host is null unless the call joins the flow to it. */
-  private boolean joinFlows(Outgoing call, boolean busyChild, @Nullable Object host) {
-    if (!busyChild && host == null) {
-      return true;
+  /** Returns null for a refusal. The host is null unless the call joins the flow to it. */
+  private Flows.@Nullable InFlight joinFlows(
+      Outgoing call, boolean busyChild, @Nullable Object host) {
+    return busyChild || host != null
+        ? flows.admit(call.child(), busyChild, host, call.methodKey(), call.timeoutNanos(), now())
+        : Flows.InFlight.UNMEASURED;
+  }
+
+  private void end(Outgoing call, Flows.InFlight inFlight, @Nullable Runnable leaveWindow) {
+    memory.release(call.size());
+    if (leaveWindow != null) {
+      leaveWindow.run();
     }
-    Flows.InFlight admitted =
-        flows.admit(call.child(), busyChild, host, call.methodKey(), call.timeoutNanos(), now());
-    if (admitted != null) {
-      var unused = call.outcome().thenRun(() -> admitted.end(!call.isUnanswered(), now()));
-    }
-    return admitted != null;
+    inFlight.end(!call.isUnanswered(), now());
   }
 
   /** Returns the ticket of an incoming call from this node, whose memory is counted as that of an outgoing call. */

@@ -26,6 +26,8 @@ final class Flows {
   /** A call in flight. */
   @FunctionalInterface
   interface InFlight {
+    InFlight UNMEASURED = (answered, now) -> {};
+
     /** To be called once; {@code answered} is false if the call was refused or withdrawn, or has timed out. */
     void end(boolean answered, long now);
   }

@@ -393,7 +393,7 @@ public final class CallCommit {
       return thrown;
     }
     boolean hadEffect = mayHaveKeptChange()
-        || (!mode.readOnly() && OutsideEffects.isUnobserved(refusal))
+        || (!mode.readOnly() && Refusals.isUnobserved(refusal))
         || (effects != null && effects.exist(child::mayChange));
     if (!hadEffect) {
       return thrown;

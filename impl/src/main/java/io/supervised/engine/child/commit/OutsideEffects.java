@@ -1,15 +1,13 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.SupervisedException;
 import io.supervised.engine.child.bean.ObservedInstance;
 import io.supervised.spi.Coordination;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +23,6 @@ public final class OutsideEffects {
 
   /** The record of the call whose stages run on this thread, after the reply to its asynchronous call. */
   private static final ThreadLocal<@Nullable OutsideEffects> CONTINUED = new ThreadLocal<>();
-
-  /** The refusals of calls on threads without a record. Nothing tells what those threads had done before. */
-  private static final Set<Throwable> UNOBSERVED =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /** The attempts by their method. Null stands for all operations that are no call. */
   private final Map<@Nullable Callee, Tally> attempts = new HashMap<>();
@@ -129,8 +123,10 @@ public final class OutsideEffects {
     public void ended(@Nullable Throwable failure) {
       if (failure != null && Refusals.deniesEffect(failure)) {
         hadNoEffect();
-        if (!observed && !(failure instanceof ObservedInstance.Repetition)) {
-          UNOBSERVED.add(failure);
+        if (!observed
+            && failure instanceof SupervisedException refusal
+            && !(failure instanceof ObservedInstance.Repetition)) {
+          Refusals.markUnobserved(refusal);
         }
       }
     }
@@ -158,11 +154,6 @@ public final class OutsideEffects {
         CONTINUED.set(outer);
       }
     }
-  }
-
-  /** Whether a refusal comes from a thread whose effects were not recorded. */
-  static boolean isUnobserved(Throwable refusal) {
-    return UNOBSERVED.contains(refusal);
   }
 
   boolean exist(Predicate<Callee> mayChange) {

@@ -15,11 +15,12 @@ import io.supervised.SupervisedException;
 import io.supervised.engine.base.thread.Futures;
 import io.supervised.engine.child.log.ChildLog;
 import io.supervised.spi.Failures;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 
 /** Keeps an exception that says "no effect" from passing for the outcome of a method that has had one. */
 public final class Refusals {
@@ -35,7 +36,31 @@ public final class Refusals {
       GivenUpException.class,
       OutboxFullException.class);
 
+  /**
+   * The mark is a field of the exception. In an overload, a weak set would keep so many stack traces beyond their first
+   * collection that they fill the heap.
+   */
+  private static final VarHandle UNOBSERVED = unobservedField();
+
   private Refusals() {}
+
+  private static VarHandle unobservedField() {
+    try {
+      return MethodHandles.privateLookupIn(SupervisedException.class, MethodHandles.lookup())
+          .findVarHandle(SupervisedException.class, "unobserved", boolean.class);
+    } catch (ReflectiveOperationException otherRelease) {
+      throw new LinkageError("supervised-api is not of the same release", otherRelease);
+    }
+  }
+
+  /** Notes that a refusal comes from a thread without a record, so nothing tells what that thread had done before. */
+  static void markUnobserved(SupervisedException refusal) {
+    UNOBSERVED.setVolatile(refusal, true);
+  }
+
+  static boolean isUnobserved(Throwable refusal) {
+    return refusal instanceof SupervisedException own && (boolean) UNOBSERVED.getVolatile(own);
+  }
 
   /** Whether a failure says that its call has had no effect. */
   static boolean deniesEffect(Throwable failure) {
@@ -44,7 +69,16 @@ public final class Refusals {
             || cause instanceof OutboxFullException
             || cause instanceof DuplicateValueException
             || cause instanceof ChildConflictException)
-        && Stream.of(cause.getSuppressed()).noneMatch(OutcomeUnknownException.class::isInstance);
+        && !hasSuppressedUnknownOutcome(cause);
+  }
+
+  private static boolean hasSuppressedUnknownOutcome(Throwable refusal) {
+    for (Throwable suppressed : refusal.getSuppressed()) {
+      if (suppressed instanceof OutcomeUnknownException) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
