@@ -125,8 +125,12 @@ public record Plan(long seed, Store store, List<Feature> features, List<Disturba
   private static int least(Threshold threshold) {
     return switch (threshold) {
       case RECEIPT_PAGE_BYTES -> 128;
-      case UNPAGED_DELIVERIES, CONCURRENT_RECEIVERS, ARCHIVE_BATCH, SCAN_PORTION, RESTORE_BATCH ->
-        1;
+      case UNPAGED_DELIVERIES,
+          CONCURRENT_RECEIVERS,
+          ARCHIVE_BATCH,
+          SCAN_PORTION,
+          RESTORE_BATCH,
+          SENT_CALLS -> 1;
       case STORE_BATCH -> 2;
       case JOURNAL_BYTES, BACKUP_PIECE_BYTES -> 16 << 10;
       case HANDOFF_PAGE_BYTES -> 512;

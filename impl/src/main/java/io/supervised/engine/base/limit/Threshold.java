@@ -17,7 +17,8 @@ public enum Threshold {
   HANDOFF_PAGE_BYTES,
   SCAN_PORTION,
   BACKUP_PIECE_BYTES,
-  RESTORE_BATCH;
+  RESTORE_BATCH,
+  SENT_CALLS;
 
   private static final Map<Threshold, Integer> LOWERED = new ConcurrentHashMap<>();
 

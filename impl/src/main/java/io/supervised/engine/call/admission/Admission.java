@@ -1,5 +1,6 @@
 package io.supervised.engine.call.admission;
 
+import io.supervised.engine.base.limit.Threshold;
 import io.supervised.engine.base.problem.LossReport;
 import io.supervised.engine.base.wire.ByteBudget;
 import io.supervised.engine.call.location.ChildLocations;
@@ -28,6 +29,7 @@ public final class Admission {
   final CallMemory memory;
   final StartLimit starts;
   final ServiceTimes serviceTimes = new ServiceTimes();
+  private final int busyNode = Threshold.SENT_CALLS.or(BUSY_NODE);
   private final Flows flows = new Flows();
   private final ChildLocations cluster;
   private final LongSupplier clock;
@@ -92,7 +94,7 @@ public final class Admission {
       return refuseForMemory(call.child());
     }
     boolean ordinary = kind == CallKind.ORDINARY;
-    Object host = ordinary && calledChildren > BUSY_NODE ? cluster.hostOf(call.child()) : null;
+    Object host = ordinary && calledChildren > busyNode ? cluster.hostOf(call.child()) : null;
     Flows.InFlight inFlight = joinFlows(call, ordinary && ahead >= BUSY_CHILD, host);
     if (inFlight == null) {
       return refuseForTime(call.child());

@@ -1,5 +1,6 @@
 package io.supervised.engine.call.admission;
 
+import io.supervised.engine.base.limit.Threshold;
 import io.supervised.engine.call.admission.Admission.Outgoing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,7 +53,8 @@ final class SendWindow {
   private long strainedUntil;
 
   // the limit
-  private int limit = FIRST_LIMIT;
+  private final int firstLimit = Threshold.SENT_CALLS.or(FIRST_LIMIT);
+  private int limit = firstLimit;
   private boolean hasShrunk;
   private long neededUntil;
 
@@ -104,7 +106,8 @@ final class SendWindow {
     Receiver receiver = byChild.computeIfAbsent(call.child(), first -> new Receiver());
     Place place = new Place(call, receiver);
     boolean hasFairPart = ++receiver.calls <= fairPart();
-    boolean ofRareMethod = byMethod.merge(call.methodKey(), 1, Integer::sum) <= FEW_CALLS;
+    boolean ofRareMethod =
+        byMethod.merge(call.methodKey(), 1, Integer::sum) <= Math.min(FEW_CALLS, firstLimit);
     if (hasFairPart || ofRareMethod || (waiting.isEmpty() && sent < limit)) {
       send(place, now);
     } else {
@@ -235,7 +238,7 @@ final class SendWindow {
       neededUntil = Overload.endAfter(now, timeout);
     }
     if (now - neededUntil >= 0) {
-      limit = Math.max(limit, FIRST_LIMIT);
+      limit = Math.max(limit, firstLimit);
       hasShrunk = false;
     } else if (isMeasured) {
       adjustLimit(timeout);
@@ -258,13 +261,13 @@ final class SendWindow {
     double next = follows && fastest > shortLatency && byChild.size() >= Overload.MANY_CHILDREN
         ? limit * SHRINKAGE
         : Math.max(limit, bestRate * fastest) * GROWTH;
-    double most = Math.max(FIRST_LIMIT, bestRate * shortLatency);
+    double most = Math.max(firstLimit, bestRate * shortLatency);
     setLimit(Math.max(Math.min(next, most), bestRate * lowestLatency * GROWTH));
   }
 
   private void setLimit(double next) {
     hasShrunk = next < limit;
-    limit = Math.max(MIN_LIMIT, (int) next);
+    limit = Math.max(Math.min(MIN_LIMIT, firstLimit), (int) next);
   }
 
   /** Whether calls stay unsent for long, and are more than the best recent throughput serves within a deadline. */
