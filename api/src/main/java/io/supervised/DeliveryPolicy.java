@@ -26,7 +26,7 @@ public @interface DeliveryPolicy {
   /**
    * {@return the number of failed attempts after which a reminder or message is parked, at least 1} An attempt that
    * ends with an outage, a timeout or backpressure does not count; such a delivery is reported as delayed instead.
-   * Nor does one that a stop of the child cuts short. A run that exceeds its {@link TimeLimit} counts.
+   * Nor does one that a stop of the child cuts short. An attempt that exceeds its {@link TimeLimit} counts.
    */
   int maxAttempts() default 10;
 

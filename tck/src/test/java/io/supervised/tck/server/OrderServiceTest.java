@@ -102,11 +102,6 @@ class OrderServiceTest {
     awaitBothNodes();
     a.as(MANAGER).send(Request.restock(ShopLoad.SKU, STOCK)).ok();
     results.clusterFormed();
-    if (Eventually.multiplier() > 1) {
-      results.caveat(
-          Check.SHOP_START,
-          "tested with the nodes' timeouts multiplied by " + Eventually.multiplier());
-    }
     for (ServerNode node : nodes) {
       assertThat(node.said().lines()).noneMatch(line -> line.contains("SUPV07000"));
     }
