@@ -66,14 +66,16 @@ public final class TestCluster {
   }
 
   /**
-   * Returns the healthy node that hosts a child, waiting up to a minute for one.
+   * Returns the healthy node that hosts a child, waiting up to a minute for one. It does not activate a passivated
+   * child.
    *
    * @throws AssertionError if no node hosts the child by then
    */
   public TestNode nodeOf(String child) {
     return await(PATIENCE, () -> members().findFirst().flatMap(asked -> nodeOf(asked, child)))
         .orElseThrow(() -> new AssertionError(
-            "No node runs child '" + child + "' after " + Durations.format(PATIENCE)));
+            "No node runs child '" + child + "' after " + Durations.format(PATIENCE)
+                + ". If it is passivated or starts on demand, call it first"));
   }
 
   private Optional<TestNode> nodeOf(TestNode asked, String child) {

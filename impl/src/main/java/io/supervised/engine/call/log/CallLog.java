@@ -114,14 +114,14 @@ public interface CallLog extends BasicLogger {
   @Message(
       id = 1782,
       value =
-          "This node has refused %d calls that would have missed their deadlines, most recently to child"
+          "This node is refusing calls that would miss their deadlines: %d so far, most recently to child"
               + " '%s'. Reduce the load, spread it over more children or nodes, or make the calls faster")
   String callsShed(long count, String child);
 
   @Message(
       id = 1783,
       value =
-          "This node has refused %d calls because waiting calls fill their share of its heap, most"
+          "This node is refusing calls because waiting calls fill their share of its heap: %d so far, most"
               + " recently to child '%s'. Find out why that child is slow, or enlarge the heap")
   String callMemoryFull(long count, String child);
 
