@@ -347,7 +347,14 @@ class CancellationTest extends ScriptedRuns {
 
     early.set(false);
     cluster.advanceTime(Duration.ofHours(2));
-    assertEnded(CANCELLED, "sent");
+    // Either run may get the slot. It completes, because it is cancelled during its last step.
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(ids)
+            .map(
+                each -> workflows.of(Queued.class, each).history().orElseThrow().status())
+            .containsExactlyInAnyOrder(COMPLETED, CANCELLED));
+    assertThat(effects).containsExactly("sent");
   }
 
   private boolean isHandedOff(String queued) {
