@@ -19,12 +19,9 @@ import io.supervised.cdi.hazard.CodeDecisions;
 import io.supervised.engine.base.stub.CleanUpCode;
 import io.supervised.engine.base.stub.MemberUseReader;
 import io.supervised.engine.base.stub.MethodCode;
+import io.supervised.engine.testing.CdiVersionRule;
 import io.supervised.engine.testing.MessageTextRule;
 import io.supervised.engine.testing.WaitRule;
-import jakarta.enterprise.event.Shutdown;
-import jakarta.enterprise.event.Startup;
-import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -141,13 +138,8 @@ class ArchitectureTest {
           .and(not(simpleName("IndexedFields")))); // it checks the definitions of beans
 
   @ArchTest
-  static final ArchRule nothing_is_used_that_cdi_3_lacks = noClasses()
-      .that()
-      .resideOutsideOfPackage("io.supervised.cdi.quarkus")
-      .should()
-      .dependOnClassesThat()
-      .belongToAnyOf(Instance.Handle.class, BeanContainer.class, Startup.class, Shutdown.class)
-      .because("TomEE 9 has CDI 3.0");
+  static final ArchRule nothing_is_used_that_cdi_3_lacks =
+      CdiVersionRule.NOTHING_IS_USED_THAT_CDI_3_LACKS;
 
   @ArchTest
   static final ArchRule no_wait_runs_other_tasks = WaitRule.NO_WAIT_RUNS_OTHER_TASKS;

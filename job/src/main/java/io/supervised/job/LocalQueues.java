@@ -91,15 +91,22 @@ public class LocalQueues implements WorkCatalog {
   @SuppressWarnings({"unchecked", "NullAway"}) // the input was submitted for that handler
   @Nullable
   Object run(Class<?> handler, @Nullable Object input, JobContext job) throws Exception {
-    Instance.Handle<JobHandler<Object, Object>> bean =
-        handlers.select((Class<JobHandler<Object, Object>>) handler).getHandle();
+    Instance<JobHandler<Object, Object>> source =
+        handlers.select((Class<JobHandler<Object, Object>>) handler);
+    JobHandler<Object, Object> instance = source.get();
     try {
-      return bean.get().run(input, job);
+      return instance.run(input, job);
     } finally {
-      if (bean.getBean().getScope() == Dependent.class) {
-        bean.destroy();
+      if (isDependent(handler)) {
+        source.destroy(instance);
       }
     }
+  }
+
+  /** Asks the container, because CDI 3 has no instance handles. */
+  private boolean isDependent(Class<?> handler) {
+    return container.resolve(container.getBeans(handler, Any.Literal.INSTANCE)).getScope()
+        == Dependent.class;
   }
 
   // ---- the worker
