@@ -4,6 +4,7 @@ import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.arbiter.NodeRegistration;
 import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.core.State;
+import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Effect.MembersChanged;
@@ -56,6 +57,7 @@ final class MembershipWiring {
         grid::onState,
         verifier::onState,
         staleCopy::onState,
+        this::recordEpoch,
         hosting.knownNodes::update,
         hosting.routeHistory::update);
     MembershipEffects members = new MembershipEffects(
@@ -96,6 +98,13 @@ final class MembershipWiring {
             node.timer,
             children.threads.senders()),
         children.events::release);
+  }
+
+  private void recordEpoch(State state) {
+    EpochRecord present = state.epoch();
+    if (present != null) {
+      node.configuration.cluster().store().ifPresent(store -> store.installed(present.epoch()));
+    }
   }
 
   private void membersChanged(MembersChanged change) {

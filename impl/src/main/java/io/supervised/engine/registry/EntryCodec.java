@@ -8,6 +8,7 @@ import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.snapshot.PendingWork;
 import io.supervised.engine.codec.snapshot.Snapshot;
+import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.registry.history.EntityFacts;
 import io.supervised.engine.registry.history.GroupStatus;
 import io.supervised.engine.registry.history.KnownMembers;
@@ -213,6 +214,11 @@ public final class EntryCodec {
    */
   public static String newness(byte[] entry) {
     return EntryVersions.text(entry);
+  }
+
+  /** Whether the entry with a {@link #newness} was written under a grant of an epoch. */
+  public static boolean isWrittenIn(Epoch epoch, String newness) {
+    return EntryVersions.isWrittenIn(epoch, newness);
   }
 
   /** The greatest {@link #newness} of anything that the writer of an entry can write under its grant; empty if the entry cannot be read. */

@@ -1,11 +1,13 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.core.member.Epoch;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** The versions at the start of an encoded entry. Every member compares them at every write, so that is done without decoding. */
@@ -67,6 +69,12 @@ public record EntryVersions(Version decided, Version written) {
     appendVersion(entry, DECIDED, text);
     appendVersion(entry, end(entry, DECIDED), text);
     return text.toString();
+  }
+
+  /** Implements {@link EntryCodec#isWrittenIn}. */
+  static boolean isWrittenIn(Epoch epoch, String text) {
+    String proposer = epoch.leader().incarnation().toString().replace("-", "");
+    return text.startsWith(HexFormat.of().toHexDigits(epoch.round()) + proposer, VERSION_DIGITS);
   }
 
   private static void appendVersion(byte[] entry, int version, StringBuilder text) {

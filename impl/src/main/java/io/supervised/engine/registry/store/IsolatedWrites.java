@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Retries the isolated entries of the {@link WriteBacklog} one by one, so that a row which the database rejects or has locked delays no batch. Also
- * detects a second cluster: it leaves rows that are newer than anything in this cluster's registry. Thread-safe.
+ * detects a second cluster: it leaves rows that are newer than anything in this cluster's registry, and reports those of unknown epochs. Thread-safe.
  */
 final class IsolatedWrites {
 
@@ -31,6 +31,7 @@ final class IsolatedWrites {
   private final WriteBacklog backlog;
   private final StoreStatus status;
   private final EntryLookup registry;
+  private final OwnEpochs epochs;
   private final boolean refuses;
   private final Map<String, Failed> failed = new HashMap<>();
 
@@ -39,12 +40,14 @@ final class IsolatedWrites {
       WriteBacklog backlog,
       StoreStatus status,
       EntryLookup registry,
+      OwnEpochs epochs,
       boolean refuses) {
     this.refuses = refuses;
     this.backend = backend;
     this.backlog = backlog;
     this.status = status;
     this.registry = registry;
+    this.epochs = epochs;
   }
 
   /** Tries the entries that have changed or whose backoff has passed, as long as the store as a whole is available. */
@@ -113,7 +116,9 @@ final class IsolatedWrites {
         status.written(change.key());
       } else {
         failed(change, attempts -> {
-          if (!mayPrecedeRegistry(change) || attempts >= ATTEMPTS_FOR_UNKNOWN_HOLDER) {
+          // A successor claims a row before it replicates it, and may lose the segment in between.
+          if (!epochs.haveWritten(newer)
+              && (!mayPrecedeRegistry(change) || attempts >= ATTEMPTS_FOR_UNKNOWN_HOLDER)) {
             status.foreign(change);
           }
         });

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StartupException;
 import io.supervised.engine.base.database.SharedDatabase;
+import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.CommitTargets;
 import io.supervised.engine.registry.EntryArchive;
@@ -68,6 +69,7 @@ public final class Store {
   private volatile Optional<DerivedRows.Factory> deriving = Optional.empty();
   private volatile Optional<DerivedRows> derived = Optional.empty();
   private final AtomicLong progress = new AtomicLong();
+  private final OwnEpochs epochs = new OwnEpochs();
   private volatile @Nullable StoreWriter writer;
   private volatile LongConsumer writes = nanos -> {};
 
@@ -232,11 +234,17 @@ public final class Store {
    */
   public void start(LocalEntries present, EntryLookup registry) {
     StoreBackend backend = requireNonNull(opened, "not open").backend();
-    StoreWriter created = new StoreWriter(node, backend, policy, present, registry, clock, writes);
+    StoreWriter created =
+        new StoreWriter(node, backend, policy, present, registry, epochs, clock, writes);
     derived.ifPresent(rows -> created.includeDerived(rows::bytesOf));
     writer = created;
     spillCompacted = clock.millis();
     created.start(this::maintainSpillFile);
+  }
+
+  /** Records an epoch that this node has installed, so that the rows of its holders are not taken for those of a second cluster. Never blocks. */
+  public void installed(Epoch epoch) {
+    epochs.add(epoch);
   }
 
   private void maintainSpillFile() {

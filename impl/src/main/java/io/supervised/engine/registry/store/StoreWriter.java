@@ -88,6 +88,7 @@ final class StoreWriter implements CommitTargets.Storage {
       FailurePolicy policy,
       LocalEntries all,
       EntryLookup registry,
+      OwnEpochs epochs,
       Clock clock,
       LongConsumer durations) {
     this.durations = durations;
@@ -96,7 +97,8 @@ final class StoreWriter implements CommitTargets.Storage {
     this.all = all;
     this.registry = registry;
     this.status = new StoreStatus(backend, policy.refuses(), clock);
-    this.isolated = new IsolatedWrites(backend, backlog, status, registry, policy.refuses());
+    this.isolated =
+        new IsolatedWrites(backend, backlog, status, registry, epochs, policy.refuses());
     this.synchronizer = new StoreSynchronizer(backend, backlog, status, all);
     String name = "supervised-" + node + "-store";
     this.thread = DaemonThreads.create(this::work, name);

@@ -12,7 +12,9 @@ import io.supervised.EntityQuery;
 import io.supervised.Indexed;
 import io.supervised.Keep;
 import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.SupervisedEntity;
+import io.supervised.Token;
 import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
@@ -34,6 +36,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
+import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -45,6 +48,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +62,7 @@ import org.junit.jupiter.api.Test;
 class LateRowsTest {
   private static final String CLUSTER = "late-rows";
 
+  private final LogCapture log = new LogCapture();
   private final TestDatabase database = new TestDatabase();
   private volatile BeforeWrite beforeWrite = (isClaim, rowId) -> {};
   private final QueryCluster cluster =
@@ -116,6 +121,7 @@ class LateRowsTest {
   void stop() throws SQLException {
     cluster.close();
     database.close();
+    log.close();
   }
 
   @Test
@@ -156,12 +162,7 @@ class LateRowsTest {
     Map<Late, LateRow> following = lateRows();
     Map<String, LateRow> pending = new ConcurrentHashMap<>();
     overtaking.values().forEach(row -> pending.put(rowId(row.key()), row));
-    Store previous = DatabaseStore.in(
-            database::source, CLUSTER, QueryCluster.SEGMENTS, Clock.systemUTC())
-        .with(new FailurePolicy(true, SOON));
-    Node node = DeliveryControl.node(successor).orElseThrow();
-    previous.open("previous", key -> node.directory().segmentOf(RegistryKey.childOf(key)));
-    previous.startAndCatchUp(none -> {});
+    Store previous = storeWithoutNode();
     try {
       beforeWrite = (isClaim, rowId) -> {
         if (isClaim && pending.containsKey(rowId)) {
@@ -213,6 +214,50 @@ class LateRowsTest {
 
     beforeWrite = (isClaim, rowId) -> {};
     assertThat(add(blocked, 1)).isEqualTo(2);
+  }
+
+  /** A successor that is drained directly after its claim does not replicate the rows. */
+  @Test
+  void a_write_that_loses_against_a_claim_of_this_cluster_reports_no_second_cluster() {
+    assertThat(errorsOfWriteAfterClaim(
+            own -> new Token(own.round(), own.proposer(), own.grant() + QueryCluster.SEGMENTS, 0)))
+        .isEmpty();
+  }
+
+  @Test
+  void a_write_that_loses_against_a_claim_of_an_unknown_epoch_reports_a_second_cluster() {
+    assertThat(errorsOfWriteAfterClaim(
+            own -> new Token(own.round() + 1, UUID.randomUUID().toString(), 1, 0)))
+        .anyMatch(error -> error.contains("SUPV01004"))
+        .anyMatch(error -> error.contains("SUPV01002"));
+  }
+
+  /** Claims the state of an entity in the table alone, calls the entity, and stops its holder. */
+  private List<String> errorsOfWriteAfterClaim(UnaryOperator<Token> laterGrant) {
+    String id = create(1);
+    ChildEntry state = registry().readState(name(id), Consistency.ACKNOWLEDGED).orElseThrow();
+    Version fence = new Version(laterGrant.apply(state.written().grant()), 0);
+    Store claimant = storeWithoutNode();
+    try {
+      new LateRow(id, stateKey(id), new ChildEntry(state.desired(), fence, fence, null))
+          .writeTo(claimant);
+    } finally {
+      claimant.close();
+    }
+
+    assertThatThrownBy(() -> add(id, 1)).isInstanceOf(OutcomeUnknownException.class);
+    holder.close();
+    return log.with("SUPV01004", "SUPV01002");
+  }
+
+  private Store storeWithoutNode() {
+    Store store = DatabaseStore.in(
+            database::source, CLUSTER, QueryCluster.SEGMENTS, Clock.systemUTC())
+        .with(new FailurePolicy(true, SOON));
+    Node node = DeliveryControl.node(successor).orElseThrow();
+    store.open("other", key -> node.directory().segmentOf(RegistryKey.childOf(key)));
+    store.startAndCatchUp(none -> {});
+    return store;
   }
 
   private record LateRow(String id, String key, ChildEntry entry) {

@@ -44,6 +44,7 @@ class StoreWriterTest {
       new FailurePolicy(true, Duration.ofMillis(200)),
       action -> {},
       key -> null,
+      new OwnEpochs(),
       Clock.systemUTC(),
       nanos -> {});
 
