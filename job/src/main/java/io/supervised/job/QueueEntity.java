@@ -176,7 +176,10 @@ public class QueueEntity {
     alarm = self.schedule(delay, this::wakeWorkers);
   }
 
-  /** A worker also reports periodically, so a lost call only delays it. */
+  /**
+   * A worker also reports periodically, so a lost call only delays it. The call is not one-way, because its loss would then be
+   * logged whenever a node leaves.
+   */
   private void wakeWorkers() {
     Grants.Usage usage = grants.usage();
     List<ClusterNode> idle = grants.nodes().stream()
@@ -188,7 +191,7 @@ public class QueueEntity {
       for (ClusterNode node : idle) {
         woken.add(node);
         try {
-          JobWorker.on(supervisor, node.name()).cast(worker -> worker.wake(queue));
+          var unused = JobWorker.on(supervisor, node.name()).runAsync(worker -> worker.wake(queue));
         } catch (SupervisedException refused) {
           woken.remove(node);
         }

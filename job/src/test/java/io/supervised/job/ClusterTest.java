@@ -4,8 +4,12 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.job.Scripts.awaited;
 import static io.supervised.job.Scripts.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Child;
+import io.supervised.NotExecutedException;
+import io.supervised.engine.testing.LogCapture;
 import io.supervised.job.Scripts.Scripted;
 import io.supervised.job.Scripts.Start;
 import io.supervised.job.Scripts.Task;
@@ -66,6 +70,7 @@ class ClusterTest {
   @JobQueue(requiredLabels = "disk")
   static class Labelled extends Scripted {}
 
+  private final LogCapture log = new LogCapture();
   private final Scripts scripts = new Scripts();
   private TestCluster cluster;
 
@@ -77,6 +82,7 @@ class ClusterTest {
   @AfterEach
   void release() {
     scripts.openGate();
+    log.close();
   }
 
   private WorkQueue<Task, String> queue(Class<? extends Scripted> handler) {
@@ -123,6 +129,36 @@ class ClusterTest {
     scripts.starts.clear();
     awaited(submitBlocking(queue(PerNode.class), "more", 20).whenDone(SOON));
     assertThat(scripts.starts).hasSize(20).map(Start::node).doesNotContain(joined.name());
+  }
+
+  @Test
+  void idle_workers_do_not_wait_for_their_next_report() {
+    queue(PerNode.class).pause();
+    queue(PerNode.class).batch("all").submit(Collections.nCopies(10, scripts.returning("")));
+    cluster.elapse(Duration.ofSeconds(1));
+
+    queue(PerNode.class).resume();
+    cluster.elapse(Duration.ofSeconds(1));
+
+    assertThat(scripts.starts).hasSize(10);
+  }
+
+  /** The worker of a node that leaves stops before the dispatcher learns of the departure. */
+  @Test
+  void a_worker_that_has_stopped_causes_no_warning() {
+    cluster.elapse(Duration.ofSeconds(1));
+    TestNode dispatcher = cluster.nodeOf("supervised-job-queue/perNode");
+    Child<JobWorker> stopped =
+        JobWorker.on(dispatcher.supervisor(), cluster.another(dispatcher).name());
+    assertThat(dispatcher.supervisor().terminateChild(stopped.name())).isTrue();
+
+    submitBlocking(queue(PerNode.class), "all", 10);
+    scripts.awaitRunning(4);
+    // It fails after the dispatcher's call, which has the same deadline.
+    assertThatThrownBy(() -> stopped.run(worker -> worker.wake("perNode")))
+        .isInstanceOf(NotExecutedException.class);
+
+    assertThat(log.with("SUPV00187")).isEmpty();
   }
 
   @Test
