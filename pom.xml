@@ -34,8 +34,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The previous release, 0.1.0-M8, and the folder into which .ci/build-previous builds it -->
-    <previous.commit>b355b744aab1d912b3ee2eeb907228024693a26d</previous.commit>
+    <!-- The previous release, 0.1.0-M9, and the folder into which .ci/build-previous builds it -->
+    <previous.commit>adb286b6c583729219149911749aa78ed3e0030c</previous.commit>
     <previous.jars>.previous-release/${previous.commit}</previous.jars>
 
     <!-- what users get -->
@@ -333,13 +333,6 @@
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
               <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-              <!-- japicmp takes an annotation element with a default for an abstract method -->
-              <excludes>
-                <exclude>io.supervised.Every#initialDelay()</exclude>
-                <exclude>io.supervised.Run#graceful()</exclude>
-                <exclude>io.supervised.Supervised#preferredLabels()</exclude>
-                <exclude>io.supervised.Supervised#requiredLabels()</exclude>
-              </excludes>
             </parameter>
           </configuration>
           <executions>

@@ -54,14 +54,6 @@ interface ConfigLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
-      id = 1210,
-      value =
-          "%1$s = %2$d is obsolete. The node announces level %3$d instead, writes the formats of that level, and does not join"
-              + " members of a lower level. Remove the key")
-  void obsoleteLevel(String key, int configured, int announced);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
       id = 305,
       value = "The key '%s' has no effect without '%s': a single-machine cluster uses 127.0.0.1")
   void withoutHosts(String key, String hosts);

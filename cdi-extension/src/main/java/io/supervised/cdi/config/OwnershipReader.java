@@ -77,11 +77,7 @@ final class OwnershipReader {
   }
 
   private int formatLevel() {
-    int level = keys.number(FORMAT_LEVEL, 1, FormatGate.CURRENT, FormatGate.CURRENT);
-    if (level < FormatGate.BASELINE) {
-      ConfigLog.LOG.obsoleteLevel(FORMAT_LEVEL, level, FormatGate.BASELINE);
-    }
-    return Math.max(level, FormatGate.BASELINE);
+    return keys.number(FORMAT_LEVEL, FormatGate.BASELINE, FormatGate.CURRENT, FormatGate.CURRENT);
   }
 
   private void checkElastic(OwnershipOptions options, String reason) {

@@ -2,10 +2,10 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.testing.LogCapture;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
@@ -53,17 +53,23 @@ class TransportReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3", "4", "5", "6"})
-  void an_obsolete_format_level_is_accepted_as_the_baseline_with_a_warning(String level) {
+  @ValueSource(ints = {1, FormatGate.BASELINE - 1, FormatGate.CURRENT + 1})
+  void an_unsupported_format_level_is_one_problem(int level) {
     values.put("supervised.transport.data-source", "shop");
-    values.put("supervised.cluster.format-level", level);
-    LogCapture log = new LogCapture();
-    try {
-      assertThat(reader.node().ownership().formatLevel()).isEqualTo(7);
-      assertThat(log.with("SUPV01210")).isNotEmpty();
-    } finally {
-      log.close();
-    }
+    values.put("supervised.cluster.format-level", Integer.toString(level));
+    reader.node();
+    assertThat(reader.problems())
+        .singleElement()
+        .asString()
+        .contains("supervised.cluster.format-level");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FormatGate.BASELINE, FormatGate.CURRENT})
+  void a_supported_format_level_is_announced(int level) {
+    values.put("supervised.transport.data-source", "shop");
+    values.put("supervised.cluster.format-level", Integer.toString(level));
+    assertThat(reader.node().ownership().formatLevel()).isEqualTo(level);
     assertThat(reader.problems()).isEmpty();
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 /** A {@link BuildNode} in a process of its own. */
 final class BuildProcess implements AutoCloseable {
 
-  static final int PREVIOUS_LEVEL = 7;
+  static final int PREVIOUS_LEVEL = 8;
 
   /** The first port and the folder for the logs of the nodes of one cluster. */
   record Site(int port, Path logs) {}

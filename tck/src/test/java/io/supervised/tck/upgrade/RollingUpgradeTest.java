@@ -159,9 +159,9 @@ class RollingUpgradeTest {
     BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", site, OUTDATED_LEVEL));
     start(CHILDREN, pinned);
     addsUpTo(1, pinned);
-    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", site, OUTDATED_LEVEL))
+    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", site, FormatGate.CURRENT))
         .isInstanceOf(IllegalStateException.class);
-    assertThat(logs.resolve("new.log")).content().contains("SUPV01210", "SUPV00298");
+    assertThat(logs.resolve("new.log")).content().contains("SUPV00298");
     areSpreadOver(Set.of("pinned"), pinned);
     addsUpTo(2, pinned);
   }

@@ -10,10 +10,10 @@ package io.supervised.engine.base.format;
 @FunctionalInterface
 public interface FormatGate {
   /** The lowest level with which this release forms a cluster: that of the previous release. */
-  int BASELINE = 7;
+  int BASELINE = 8;
 
   /** The level of this release. A format names its own level, never this constant. */
-  int CURRENT = 8;
+  int CURRENT = 9;
 
   int level();
 
