@@ -74,7 +74,7 @@ final class AdminWiring {
         parts.hosting.directory,
         parts.hosting.specifications.codec(),
         parts.routing.calls.router());
-    JobRoutes jobs = new JobRoutes(operator, parts.formats);
+    JobRoutes jobs = new JobRoutes(operator);
     EntityRoutes entities = new EntityRoutes(
         parts.hosting.directory,
         supervisor,

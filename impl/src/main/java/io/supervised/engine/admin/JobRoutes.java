@@ -5,11 +5,8 @@ import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.operator.ClusterOperator;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
-import io.supervised.engine.child.bean.JobPause;
-import io.supervised.engine.child.log.JobLog;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -18,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that list {@code @Every} and {@code @Cron} methods, run one immediately, and pause or resume one. */
-public record JobRoutes(ClusterOperator cluster, FormatGate formats) {
+public record JobRoutes(ClusterOperator cluster) {
 
   public void addTo(AdminRouteTable routes) {
     routes.report("/api/jobs", this::list);
@@ -80,9 +77,6 @@ public record JobRoutes(ClusterOperator cluster, FormatGate formats) {
   private Response setPaused(Request request, boolean paused) {
     String child = request.required("name");
     String method = request.required("method");
-    if (!formats.allows(JobPause.LEVEL)) {
-      throw JobLog.LOG.levelTooLow(JobPause.LEVEL, formats.level());
-    }
     JobStatus job = cluster.askHolder(
         child, (node, segment) -> node.setJobPaused(segment, child, method, paused));
     record Result(boolean done, @Nullable Instant pausedSince, boolean running) {}

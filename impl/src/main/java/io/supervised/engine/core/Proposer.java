@@ -2,7 +2,6 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
-import io.supervised.engine.core.member.FormatLevels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.message.Effect;
@@ -212,9 +211,8 @@ final class Proposer {
     base.ids().stream()
         .filter(id -> !decided.has(id))
         .forEach(id -> (state.peers().hasDeparted(id) ? left : failed).add(id));
-    List<NodeId> recipients = FormatLevels.of(base) >= Message.Removed.LEVEL
-        ? decided.ids().stream().filter(id -> !id.equals(state.id())).toList()
-        : List.of();
+    List<NodeId> recipients =
+        decided.ids().stream().filter(id -> !id.equals(state.id())).toList();
     return Step.of(
         state, new Effect.AnnounceRemoval(new Message.Removed(left, failed), recipients));
   }

@@ -102,8 +102,7 @@ public final class SegmentWiring {
 
     // segments
     this.specifications = new ChildSpecConverter(node.plan.beans(), node.plan.codec(node.formats));
-    this.declaredPlacement =
-        new DeclaredPlacement(node.plan.beans(), node.plan.placement(), node.formats);
+    this.declaredPlacement = new DeclaredPlacement(node.plan.beans(), node.plan.placement());
     ChildGroups groups = new ChildGroups(node.plan.beans());
     this.declared = names.declaredOn(node.name);
     this.routeHistory = new RouteHistory(

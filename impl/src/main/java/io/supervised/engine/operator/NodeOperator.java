@@ -75,7 +75,7 @@ public interface NodeOperator {
   /** Runs a job, and returns when it has ended or has run for some seconds. */
   Optional<JobProgress> runJob(int segment, String child, String method);
 
-  /** Pauses or resumes a job, and returns once all members know. Needs format level 8. */
+  /** Pauses or resumes a job, and returns once all members know. */
   Optional<JobStatus> setJobPaused(int segment, String child, String method, boolean paused);
 
   Optional<JsonState> readState(int segment, String child);

@@ -1,7 +1,6 @@
 package io.supervised.engine.admin;
 
 import static io.supervised.engine.admin.ShopCluster.command;
-import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -20,7 +19,6 @@ import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
@@ -30,7 +28,6 @@ import io.supervised.engine.jdbc.TestDatabase;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.probe.NodeProbe;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.LogCapture;
@@ -321,33 +318,6 @@ class JobPauseTest {
     node.terminateChild("inbox");
     node.startChild(ChildSpec.of(Poller.class).named("inbox").build());
     awaitRuns("inbox poll", "inbox sweep");
-  }
-
-  @Test
-  void a_pause_is_refused_while_a_member_would_ignore_it() {
-    OwnershipOptions usual = LONG_LEASE;
-    OwnershipOptions older = new OwnershipOptions(
-        usual.lease(),
-        usual.quorum(),
-        usual.trustsRefusals(),
-        usual.available(),
-        usual.tieBreaker(),
-        usual.waitForSilent(),
-        JobPause.LEVEL - 1);
-    ClusterSupervisor old =
-        nodes.start(nodes.configuration().with(older).named("old"), poller(false, false));
-    ClusterSupervisor node = start("new");
-    node.startChild(ChildSpec.of(Poller.class).named("inbox").onNode("new").build());
-
-    assertThat(command(node, "pause-job", "inbox", "poll"))
-        .contains("SUPV08802")
-        .endsWith("exit 1");
-    awaitRuns("inbox poll");
-
-    old.close();
-    await()
-        .atMost(SOON)
-        .until(() -> command(node, "pause-job", "inbox", "poll").contains("pausedSince"));
   }
 
   // ---- pollers, in real time

@@ -12,9 +12,6 @@ import java.util.Optional;
  */
 public final class JobPause {
 
-  /** The format level from which all members obey a pause. */
-  public static final int LEVEL = 8;
-
   private static final String MARK = "#paused";
 
   private JobPause() {}

@@ -1,6 +1,5 @@
 package io.supervised.engine.child.log;
 
-import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import java.lang.invoke.MethodHandles;
 import java.time.Instant;
@@ -29,13 +28,6 @@ public interface JobLog extends BasicLogger {
       value =
           "An operator has resumed the scheduled method '%s' of child '%s', which was paused since %s")
   void resumed(String method, String child, Instant since);
-
-  @Message(
-      id = 8802,
-      value =
-          "Pausing or resuming a job needs format level %d, but the cluster has level %d, so nothing was done: an older node would ignore the pause."
-              + " Upgrade all nodes, and remove supervised.cluster.format-level")
-  NotExecutedException levelTooLow(int required, int level);
 
   @Message(
       id = 8803,

@@ -183,9 +183,5 @@ public sealed interface Message {
    * @param left those that had announced the release of their last segment
    * @param failed the others
    */
-  record Removed(Set<NodeId> left, Set<NodeId> failed) implements Message {
-
-    /** The format level from which it is sent. */
-    public static final int LEVEL = 8;
-  }
+  record Removed(Set<NodeId> left, Set<NodeId> failed) implements Message {}
 }

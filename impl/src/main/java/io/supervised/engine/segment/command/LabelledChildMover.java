@@ -117,10 +117,7 @@ public final class LabelledChildMover {
         return move(child.name(), null);
       }
     } else if (MoveRules.mayMove(constraint)) {
-      List<Member> taking = placement.eligible(now.members()).stream()
-          .filter(member -> !now.isLeavingOrDraining(member.id()))
-          .toList();
-      Optional<Constraint> destination = placement.destination(child, taking);
+      Optional<Constraint> destination = placement.destination(child);
       if (destination.isPresent()) {
         return move(child.name(), destination.get());
       }

@@ -2,7 +2,6 @@ package io.supervised.engine.segment.placement;
 
 import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.member.Member;
@@ -19,7 +18,6 @@ public final class DeclaredPlacement {
 
   private final Set<String> labelled;
   private final PlacementOptions options;
-  private final FormatGate formats;
   private final AtomicBoolean checkRequested = new AtomicBoolean();
 
   /**
@@ -27,14 +25,12 @@ public final class DeclaredPlacement {
    *
    * @param options with the labels that the node announces
    */
-  public DeclaredPlacement(
-      List<SupervisedBean> beans, PlacementOptions options, FormatGate formats) {
+  public DeclaredPlacement(List<SupervisedBean> beans, PlacementOptions options) {
     this.labelled = beans.stream()
         .filter(bean -> !bean.policy().labels().isEmpty())
         .flatMap(bean -> BeanNames.all(bean).stream())
         .collect(Collectors.toUnmodifiableSet());
     this.options = options;
-    this.formats = formats;
   }
 
   /** Whether a bean of this node declares labels. */
@@ -81,11 +77,8 @@ public final class DeclaredPlacement {
 
   /** Whether nothing has placed the child, except for the need of its bean. */
   private boolean awaitsGroup(StoredSpec spec) {
-    return formats.allows(FitLabels.LEVEL)
-        && (spec.constraint().equals(StoredSpec.ANYWHERE)
-            || ConstraintText.read(spec.constraint())
-                .flatMap(BeanLabels::beanIn)
-                .isPresent());
+    return spec.constraint().equals(StoredSpec.ANYWHERE)
+        || ConstraintText.read(spec.constraint()).flatMap(BeanLabels::beanIn).isPresent();
   }
 
   /** Whether a child is in the placement group of its bean's labels, or its holder is about to move it there. */
@@ -94,26 +87,12 @@ public final class DeclaredPlacement {
         || (FitLabels.declares(holder, spec.bean()) && awaitsGroup(spec));
   }
 
-  /**
-   * The constraint that a child of this node needs in place of one that a move may replace; empty if it stays.
-   *
-   * @param taking the members that take children
-   */
-  public Optional<Constraint> destination(WantedChild child, List<Member> taking) {
+  /** The constraint that a child of this node needs in place of one that a move may replace; empty if it stays. */
+  public Optional<Constraint> destination(WantedChild child) {
     StoredSpec spec = child.spec();
-    boolean unfit = isUnfitFor(spec.bean());
-    if (!formats.allows(FitLabels.LEVEL)) {
-      // After a rollback, no node would run a child in the group, but any node runs one that
-      // prefers a node.
-      List<Member> best = unfit ? FitLabels.best(taking, spec.bean()) : List.of();
-      return best.isEmpty()
-          ? Optional.empty()
-          : Optional.of(new OnNode(
-              best.get(Math.floorMod(child.name().hashCode(), best.size())).name()));
-    }
     boolean wasMoved =
         child.isDeclared() && ConstraintText.read(spec.constraint()).orElse(null) instanceof OnNode;
-    return unfit || wasMoved || awaitsGroup(spec)
+    return isUnfitFor(spec.bean()) || wasMoved || awaitsGroup(spec)
         ? Optional.of(FitLabels.where(spec.bean()))
         : Optional.empty();
   }

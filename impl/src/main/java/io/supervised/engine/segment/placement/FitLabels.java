@@ -20,9 +20,6 @@ import java.util.stream.Collectors;
  */
 public final class FitLabels {
 
-  /** The format level from which all members understand the constraint. */
-  public static final int LEVEL = 8;
-
   private static final String CONSTRAINT = "supervised.declared:";
   private static final String CONSTRAINT_TEXT =
       ConstraintText.of(new WithLabels(Set.of(CONSTRAINT)));

@@ -1,6 +1,5 @@
 package io.supervised.engine.segment.placement;
 
-import static io.supervised.engine.testing.TestTimeouts.LONG_LEASE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +24,6 @@ import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.testing.Desk;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
@@ -273,33 +271,5 @@ class DeclaredLabelsTest {
     old.close();
     await().atMost(SOON).untilAsserted(() -> assertThat(problems(next)).containsKey(PROBLEM));
     assertThat(log.with("SUPV08822")).hasSize(1);
-  }
-
-  @Test
-  void below_the_format_level_the_singleton_gets_a_constraint_that_survives_a_rollback() {
-    OwnershipOptions previous = new OwnershipOptions(
-        LONG_LEASE.lease(),
-        LONG_LEASE.quorum(),
-        LONG_LEASE.trustsRefusals(),
-        LONG_LEASE.available(),
-        LONG_LEASE.tieBreaker(),
-        LONG_LEASE.waitForSilent(),
-        FitLabels.LEVEL - 1);
-    ClusterSupervisor a = nodes.start(node("a").with(previous), renderer("a", GPU));
-    await().atMost(SOON).untilAsserted(() -> assertThat(problems(a)).containsKey(PROBLEM));
-    assertThat(a.explain(RENDERER).why()).contains("'gpu'");
-    ClusterSupervisor b = start("b", GPU, "gpu");
-    assertThat(render(a)).isEqualTo(1);
-    assertThat(b.drain()).succeedsWithin(SOON);
-    b.resume();
-    assertThat(render(a)).isEqualTo(2);
-    assertThat(a.explain(RENDERER).why()).doesNotContain("node labels of bean");
-
-    a.close();
-    await()
-        .atMost(SOON)
-        .untilAsserted(() -> assertThat(b.explain(RENDERER).why()).contains("node labels of bean"));
-    assertThat(render(b)).isEqualTo(3);
-    assertThat(instances).containsOnly("b");
   }
 }
