@@ -75,7 +75,9 @@ public class HealthTest {
         "supervised.transport.bind-address",
         "127.0.0.1",
         "supervised.quorum.size",
-        "2");
+        "2",
+        "supervised.takeover",
+        "fast");
   }
 
   static HealthCheckResponse readinessOf(ClusterSupervisor node) {

@@ -62,7 +62,7 @@ record CampaignOptions(
       --call=40          ms between two calls of a node to a counter
       --durability=each-call   or handoff, every: when they keep it
       --lease=3000       ms, of the nodes; pauses and cuts are chosen around it
-      --takeover=fast    or strict     --partition=safe   or available: as the settings of a node
+      --takeover=strict  or fast       --partition=safe   or available: as the settings of a node; the loopback is always fast
       --encrypted        nodes have a secret
       --listed=0         only the first so many nodes are on the host list and vote; 0 for all; implies --encrypted
       --replicas=0       copies of each segment with supervised.registry=distributed; 0 for the replicated registry

@@ -188,7 +188,16 @@ record ClusterOptions(
   SilenceLimit silenceLimit(boolean apart) {
     Set<String> hosts = hosts().mapToObj(NodeCommand::name).collect(Collectors.toSet());
     return new SilenceLimit(
-        silence, ownership.lease().dividedBy(2), apart ? (hosts.size() + 1) / 2 : 1, hosts);
+        silence,
+        ownership.lease().dividedBy(2),
+        apart ? (hosts.size() + 1) / 2 : 1,
+        hosts,
+        trustsRefusals(apart));
+  }
+
+  /** Whether a refused connection proves a death, as it always does for nodes that share a host. */
+  boolean trustsRefusals(boolean apart) {
+    return ownership.trustsRefusals() || !apart;
   }
 
   private static Counters counters(CommandLine line, int usual) {
@@ -202,7 +211,7 @@ record ClusterOptions(
     return new OwnershipOptions(
         Duration.ofMillis(line.number("lease", LEASE, LEAST_LEASE)),
         OptionalInt.empty(),
-        line.choice("takeover", "fast", "strict").equals("fast"),
+        line.choice("takeover", "strict", "fast").equals("fast"),
         line.choice("partition", "safe", "available").equals("available"),
         Optional.empty());
   }

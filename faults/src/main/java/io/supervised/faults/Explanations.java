@@ -35,7 +35,7 @@ record Explanations(int named, List<String> missed, int forgotten, int harmless)
       int node = 1 + turn++ % options.nodes();
       int port = options.adminPort() + (network.canCut() ? 0 : node - 1);
       String answer = answer(fault, network.prefix(node), port);
-      if (!names(answer, fault)) {
+      if (!names(answer, fault, options.trustsRefusals(network.canCut()))) {
         missed.add(fault + ", asked " + NodeCommand.name(node) + ": " + answer);
       }
     }
@@ -59,12 +59,13 @@ record Explanations(int named, List<String> missed, int forgotten, int harmless)
   }
 
   /** Whether an answer names what the table in {@code docs/internals/testing.md} asks for. */
-  static boolean names(String answer, Interruption fault) {
+  static boolean names(String answer, Interruption fault, boolean trustsRefusals) {
     if (fault.deserted()) {
       return answer.contains("first event") && answer.contains("node up");
     }
     String what = switch (FaultKind.of(fault.fault())) {
-      case KILL, KILL_PAIR, KILL_COORDINATOR, KILL_ALL -> "has died";
+      case KILL, KILL_PAIR, KILL_COORDINATOR, KILL_ALL ->
+        trustsRefusals ? "has died" : "(has died|was left out)";
       case RESTART -> "(leaves|has left)";
       case PAUSE, STUTTER, TAKEN_CORE, BUSY_DISK -> "stood still";
       default -> "(lost the quorum|was left out)";

@@ -1,5 +1,6 @@
 package io.supervised.faults;
 
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.faults.history.Life;
 import io.supervised.faults.network.Network;
 import io.supervised.faults.node.FaultyNode;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** How a node's JVM is started: small, on its own host if there is one, with what it says in a file beside its history. The system property {@code faults.jvm} adds JVM options, such as a CDS archive. */
 record NodeCommand(ClusterOptions options, Network network, String cluster, Path folder) {
@@ -41,6 +43,7 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
 
   private NodeSettings settings(int node, Life life) {
     List<String> peers = options.hosts().mapToObj(network::address).toList();
+    OwnershipOptions wanted = options.ownership();
     return new NodeSettings(
         cluster,
         life,
@@ -53,7 +56,12 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
         options.effectMillis(),
         options.counters(),
         options.load(),
-        options.ownership(),
+        new OwnershipOptions(
+            wanted.lease(),
+            wanted.quorum(),
+            options.trustsRefusals(Set.copyOf(peers).size() > 1),
+            wanted.available(),
+            wanted.tieBreaker()),
         options.encrypted(),
         options.replicas(),
         options.explained() ? options.adminPort() : 0);

@@ -14,7 +14,7 @@ class ExplanationsTest {
   }
 
   private static boolean names(String answer, String fault) {
-    return Explanations.names(answer, after(fault, false));
+    return Explanations.names(answer, after(fault, false), true);
   }
 
   @Test
@@ -29,12 +29,21 @@ class ExplanationsTest {
   }
 
   @Test
+  void a_killed_node_may_count_as_silent_only_if_a_refusal_proves_nothing() {
+    String answer = "because node n2 was left out";
+    assertThat(Explanations.names(answer, after("kill", false), false)).isTrue();
+    assertThat(names(answer, "kill")).isFalse();
+  }
+
+  @Test
   void when_no_node_ran_the_beginning_is_all_that_can_be_known() {
     assertThat(Explanations.names(
             "nothing is known; the first event that any node remembers is of 03:12: node up on n1",
-            after("kill-all", true)))
+            after("kill-all", true),
+            true))
         .isTrue();
-    assertThat(Explanations.names("node n2 has died", after("kill-all", true))).isFalse();
+    assertThat(Explanations.names("node n2 has died", after("kill-all", true), true))
+        .isFalse();
   }
 
   @Test

@@ -19,6 +19,7 @@ final class OwnershipReader {
   static final String DATA_SOURCE = "supervised.quorum.data-source";
 
   private static final String QUORUM = "supervised.quorum.size";
+  private static final String TAKEOVER = "supervised.takeover";
   private static final String FORMAT_LEVEL = "supervised.cluster.format-level";
   private static final int MOST_PODS = 100;
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
@@ -41,14 +42,7 @@ final class OwnershipReader {
         "a duration from 500ms to 5m",
         defaults.lease());
     OptionalInt quorum = quorum(discovery);
-    boolean strict = keys.choice("supervised.takeover", "fast", "strict").equals("strict");
-    if (strict && discovery instanceof LocalDiscovery) {
-      keys.problem(
-          "supervised.takeover",
-          "strict",
-          "'fast', or supervised.transport.hosts: on one machine a refused connection"
-              + " always proves that the node has stopped");
-    }
+    boolean fast = trustsRefusals(discovery);
     boolean available =
         keys.choice("supervised.partition", "safe", "available").equals("available");
     Duration patience = keys.duration(
@@ -59,7 +53,7 @@ final class OwnershipReader {
             + Durations.format(startTimeout),
         startTimeout.dividedBy(2));
     OwnershipOptions options = new OwnershipOptions(
-        lease, quorum, !strict, available, tieBreaker(cluster, lease), patience, formatLevel());
+        lease, quorum, fast, available, tieBreaker(cluster, lease), patience, formatLevel());
     if (discovery instanceof DatabaseDiscovery database) {
       checkElastic(options, TransportReader.DATA_SOURCE + " is set");
       if (database.outageTolerance().compareTo(lease.multipliedBy(3)) < 0) {
@@ -73,7 +67,42 @@ final class OwnershipReader {
         && keys.problems().isEmpty()) {
       checkElastic(options, hosts.self() + " is not in supervised.transport.hosts");
     }
+    requireChoiceOfTwoHosts(discovery, options);
     return options;
+  }
+
+  /** Beyond loopback discovery, a firewall or proxy can refuse the connections to a node that still runs its children. */
+  private boolean trustsRefusals(Discovery discovery) {
+    if (!(discovery instanceof LocalDiscovery)) {
+      return keys.choice(TAKEOVER, "strict", "fast").equals("fast");
+    }
+    if (keys.choice(TAKEOVER, "fast", "strict").equals("strict")) {
+      keys.problem(
+          TAKEOVER,
+          "strict",
+          "'fast', or supervised.transport.hosts: on one machine a refused connection"
+              + " always proves that the node has stopped");
+    }
+    return true;
+  }
+
+  /** Neither of two voters can tell the other's crash from a partition, so no default is both safe and survives a crash. */
+  private void requireChoiceOfTwoHosts(Discovery discovery, OwnershipOptions options) {
+    if (discovery instanceof HostsDiscovery hosts
+        && hosts.endpoints().size() == 2
+        && options.tieBreaker().isEmpty()
+        && !options.available()
+        && keys.raw(TAKEOVER).isEmpty()) {
+      keys.problem(
+          TAKEOVER,
+          "",
+          "a choice, since supervised.transport.hosts lists two hosts, and neither can tell a crash"
+              + " of the other from a firewall. To survive a crash safely, list a third host, or set"
+              + " supervised.quorum.tie-breaker=jdbc and " + DATA_SOURCE
+              + ". Otherwise set 'strict',"
+              + " with which children run only while both hosts do, or 'fast', with which one host"
+              + " continues, but children run twice if a firewall or proxy rejects connections");
+    }
   }
 
   private int formatLevel() {

@@ -169,7 +169,7 @@ class ConfigReaderTest {
 
   @Test
   void hosts_beyond_this_machine_need_a_secret_unless_they_are_declared_insecure() {
-    values.put("supervised.transport.hosts", "198.51.100.1,198.51.100.2");
+    values.put("supervised.transport.hosts", "198.51.100.1,198.51.100.2,198.51.100.3");
     values.put("supervised.transport.bind-address", "198.51.100.1");
     reader.node();
     assertThat(reader.problems())
@@ -209,7 +209,7 @@ class ConfigReaderTest {
 
   @Test
   void a_node_must_know_which_of_the_hosts_it_is() {
-    values.put("supervised.transport.hosts", "198.51.100.1,198.51.100.2");
+    values.put("supervised.transport.hosts", "198.51.100.1,198.51.100.2,198.51.100.3");
     values.put("supervised.transport.insecure", "true");
     reader.node();
     assertThat(reader.problems())

@@ -28,7 +28,7 @@ class CredentialsReaderTest {
 
   @Test
   void a_secret_is_all_that_hosts_beyond_this_machine_need() {
-    values.put("supervised.transport.hosts", "198.51.100.1,198.51.100.2");
+    values.put("supervised.transport.hosts", "198.51.100.1,198.51.100.2,198.51.100.3");
     values.put("supervised.transport.bind-address", "198.51.100.1");
     values.put("supervised.transport.secret", SECRET);
     assertThat(read()).containsInstanceOf(SharedSecret.class);

@@ -76,6 +76,7 @@ class TransportReaderTest {
   @Test
   void only_a_node_with_credentials_may_be_unlisted() {
     values.put("supervised.transport.hosts", "127.0.0.1,127.0.0.2");
+    values.put("supervised.takeover", "strict");
     values.put("supervised.transport.secret", "known-to-our-nodes-alone");
     assertThat(reader.node().cluster().discovery())
         .isInstanceOfSatisfying(

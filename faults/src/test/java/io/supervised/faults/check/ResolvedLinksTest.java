@@ -30,7 +30,7 @@ class ResolvedLinksTest {
   }
 
   private static List<Rule> broken(Story story, String... listed) {
-    SilenceLimit limit = new SilenceLimit(LONGEST, PAUSE, 2, Set.of(listed));
+    SilenceLimit limit = new SilenceLimit(LONGEST, PAUSE, 2, Set.of(listed), true);
     return story.check(limit).violations().stream().map(Violation::rule).toList();
   }
 

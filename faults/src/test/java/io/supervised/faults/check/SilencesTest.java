@@ -104,6 +104,13 @@ class SilencesTest {
     }
 
     @Test
+    void but_that_death_is_an_excuse_if_a_refusal_proves_nothing() {
+      SilenceLimit strict = new SilenceLimit(LIMIT.longest(), LIMIT.pause(), 2, Set.of(), false);
+      assertThat(afterDeathOfLastOtherMember("d>a,a>d").check(strict).violations())
+          .isEmpty();
+    }
+
+    @Test
     void a_process_stands_still_for_moments() {
       Story story = silent(5000, 9000);
       for (int at = 5000; at < 9000; at += 100) {
@@ -187,7 +194,7 @@ class SilencesTest {
           .told("b", 7010, EventKind.NODEDOWN, "a/1");
       Set<String> hosts = Set.of("a", "b", "d", "e");
 
-      Report report = story.check(new SilenceLimit(LIMIT.longest(), LIMIT.pause(), 2, hosts));
+      Report report = story.check(new SilenceLimit(LIMIT.longest(), LIMIT.pause(), 2, hosts, true));
 
       assertThat(report.violations()).isEmpty();
       assertThat(complains(story).nodes()).as("with three hosts").containsExactly("b", "d");

@@ -39,7 +39,7 @@ public record Situation(
     return haveEnoughHosts(limit.listedAmong(group), all, limit)
         && running.containsAll(group)
         && group.stream().allMatch(one -> group.stream().allMatch(other -> carries(one, other)))
-        && haveQuorum(group, limit.listedAmong(all));
+        && haveQuorum(group, limit.listedAmong(all), limit.trustsRefusals());
   }
 
   /** Members without a lease admit no node, and a bootstrap of an even number of hosts needs one more than a lease. */
@@ -91,14 +91,15 @@ public record Situation(
     return !cut.contains(from + ">" + to);
   }
 
-  private boolean haveQuorum(Set<String> group, Set<String> voters) {
+  private boolean haveQuorum(Set<String> group, Set<String> voters, boolean trustsRefusals) {
     Set<String> all = new HashSet<>(voters);
     int votes = Math.min(VOTERS, all.size());
     Set<String> present = new HashSet<>(all);
     present.retainAll(group);
     all.removeAll(group);
     return 2 * all.size() < votes
-        || (2 * all.size() == votes
+        || (trustsRefusals
+            && 2 * all.size() == votes
             && all.stream().allMatch(node -> isProvablyDead(node, present)));
   }
 

@@ -11,12 +11,14 @@ import java.util.stream.Collectors;
  * @param pause a process that stands still for longer than this is one that does not run
  * @param leastNodes how many nodes of a cluster must be there to run children, regardless of which nodes are members
  * @param listed the nodes on the host list, which alone vote; empty if all are on it
+ * @param trustsRefusals whether a refused connection proves a death, so that half of the voters can continue
  */
-public record SilenceLimit(Duration longest, Duration pause, int leastNodes, Set<String> listed) {
+public record SilenceLimit(
+    Duration longest, Duration pause, int leastNodes, Set<String> listed, boolean trustsRefusals) {
 
-  /** For a cluster whose nodes are all listed. */
+  /** For a cluster whose nodes are all listed, and trust refusals. */
   public SilenceLimit(Duration longest, Duration pause, int leastNodes) {
-    this(longest, pause, leastNodes, Set.of());
+    this(longest, pause, leastNodes, Set.of(), true);
   }
 
   /** Those of the nodes that are on the host list. */

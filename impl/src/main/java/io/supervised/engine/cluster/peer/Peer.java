@@ -266,7 +266,10 @@ final class Peer {
     return wait;
   }
 
-  /** A member rarely tries a vacant address, because a node that starts there connects by itself. */
+  /**
+   * A member rarely tries a vacant address, because a node that starts there connects by itself. An untrusted refusal may hide a live
+   * member, whose lease needs the connection back soon.
+   */
   private long backoffMillis(boolean searching) {
     if (lastOutcome == ConnectAttempt.Outcome.DISTRUSTED) {
       return Math.max(Backoff.PERSISTENT.millis(), options.timeoutMillis());
@@ -274,8 +277,9 @@ final class Peer {
     if (searching) {
       return options.searchMillis();
     }
-    boolean vacant = lastOutcome == ConnectAttempt.Outcome.REFUSED
-        || lastOutcome == ConnectAttempt.Outcome.FOREIGN;
+    boolean vacant = options.trustsRefusals()
+        && (lastOutcome == ConnectAttempt.Outcome.REFUSED
+            || lastOutcome == ConnectAttempt.Outcome.FOREIGN);
     if (vacant && !everConnected && oneMachine) { // one of the many unused local ports
       return 60L * options.timeoutMillis();
     }

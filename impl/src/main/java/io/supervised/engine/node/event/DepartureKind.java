@@ -8,7 +8,7 @@ public enum DepartureKind {
   DIED("has died"),
   /** It did not respond for longer than a lease. */
   SILENT(
-      "was left out because it did not respond: it was paused or disconnected, or its machine failed");
+      "was left out because it did not respond: it crashed, was paused or disconnected, or its machine failed");
 
   private final String text;
 

@@ -45,7 +45,7 @@ public record OwnershipOptions(
         FormatGate.CURRENT);
   }
 
-  /** The options of a node without any configuration. */
+  /** The options of a node without any configuration, which uses loopback discovery. */
   public static OwnershipOptions defaults() {
     return new OwnershipOptions(
         Duration.ofSeconds(3), OptionalInt.empty(), true, false, Optional.empty());
