@@ -85,6 +85,7 @@ class ReleasedDataTest {
   private static final String WITH_UNITS = "52950ac9";
   private static final String WITH_PAUSES = "0b7fe460";
   private static final String WITH_REASONS = "b355b744";
+  private static final String WITH_JOBS = "adb286b6";
 
   private static final String INDEX_ROWS =
       "SELECT i::text FROM supervised_index i WHERE summary IS NOT NULL ORDER BY state_id, term";
@@ -101,7 +102,14 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS
+      strings = {
+        WITHOUT_ENTITIES,
+        WITH_ENTITIES,
+        WITH_LOANS,
+        WITH_UNITS,
+        WITH_PAUSES,
+        WITH_REASONS,
+        WITH_JOBS
       })
   @Tag("gate")
   void a_journal_opens(String release) throws IOException {
@@ -123,7 +131,8 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS})
+  @ValueSource(
+      strings = {WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS, WITH_JOBS})
   void the_indexed_table_of_a_strict_store_opens(String release) throws IOException, SQLException {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:released-strict-bank-" + release);
@@ -136,7 +145,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS})
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS, WITH_JOBS})
   @Tag("processes")
   void the_tables_of_postgresql_open_and_their_index_rows_stay(String release)
       throws IOException, SQLException {
@@ -155,7 +164,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS})
+  @ValueSource(strings = {WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS, WITH_JOBS})
   @Tag("processes")
   void queries_are_answered_from_the_kept_summaries_alone(String release)
       throws IOException, SQLException {
@@ -222,7 +231,14 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {WITHOUT_ENTITIES, WITH_ENTITIES, WITH_LOANS, WITH_UNITS, WITH_PAUSES, WITH_REASONS
+      strings = {
+        WITHOUT_ENTITIES,
+        WITH_ENTITIES,
+        WITH_LOANS,
+        WITH_UNITS,
+        WITH_PAUSES,
+        WITH_REASONS,
+        WITH_JOBS
       })
   void a_backup_is_restored(String release) throws IOException {
     Path backup = Files.write(directory.resolve("bank.backup"), released(release, "bank.backup"));
@@ -234,7 +250,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITH_PAUSES, WITH_REASONS})
+  @ValueSource(strings = {WITH_PAUSES, WITH_REASONS, WITH_JOBS})
   void an_interrupted_restore_keeps_its_pause_and_is_resumed(String release, @TempDir Path store)
       throws IOException {
     Files.write(store.resolve("only-1-1.journal"), released(release, "restoring.journal"));
@@ -251,7 +267,7 @@ class ReleasedDataTest {
   }
 
   private static boolean hasUnits(String release) {
-    return List.of(WITH_UNITS, WITH_PAUSES, WITH_REASONS).contains(release);
+    return List.of(WITH_UNITS, WITH_PAUSES, WITH_REASONS, WITH_JOBS).contains(release);
   }
 
   /** Unlike a backup, a store also has the claims of open units. */

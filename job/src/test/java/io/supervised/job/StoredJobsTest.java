@@ -18,14 +18,14 @@ import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new cluster restores the backup that commit {@code b5162322} wrote, and continues the jobs of each status. */
+/** A new cluster restores the backup that an earlier commit wrote, and continues the jobs of each status. */
 @Tag("nodes")
 @Tag("proves:jobs")
 @SupervisedCluster(
@@ -91,11 +91,11 @@ class StoredJobsTest {
     }
   }
 
-  @Test
-  void each_stored_job_continues(TestCluster cluster) throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"b5162322", "adb286b6"})
+  void each_stored_job_continues(String commit, TestCluster cluster) throws IOException {
     TestNode node = cluster.node(0);
-    ReleasedBackup backup = new ReleasedBackup(
-        node.get(ClusterSupervisor.class), Path.of("src/test/resources/b5162322"), "jobs");
+    ReleasedBackup backup = new ReleasedBackup(node.get(ClusterSupervisor.class), commit, "jobs");
     WorkQueue<Page, Page> print = node.get(Jobs.class).of(Print.class);
     WorkQueue<String, String> held = node.get(Jobs.class).of(Held.class);
     Entities<Listener> listeners = node.supervisor().entities(Listener.class);

@@ -105,7 +105,7 @@ class ReleasedShopTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0b7fe460", "b355b744"})
+  @ValueSource(strings = {"0b7fe460", "b355b744", "adb286b6"})
   void a_stored_key_is_replayed_and_stored_events_arrive(String release, TestCluster cluster) {
     ReleasedBackup backup =
         new ReleasedBackup(cluster.node(0).get(ClusterSupervisor.class), release, "shop");
@@ -139,7 +139,7 @@ class ReleasedShopTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "b355b744")
+  @ValueSource(strings = {"b355b744", "adb286b6"})
   void the_stored_checksum_of_a_passed_key_admits_only_the_whole_unit(
       String release, TestCluster cluster) {
     ReleasedBackup backup =

@@ -25,7 +25,7 @@ class ReleasedLocksTest {
   private static final Rate THREE_A_DAY = new Rate(3, Duration.ofDays(1));
 
   @ParameterizedTest
-  @ValueSource(strings = {"0b7fe460", "b355b744"})
+  @ValueSource(strings = {"0b7fe460", "b355b744", "adb286b6"})
   void stored_locks_and_rate_limits_continue(String release, TestCluster cluster)
       throws InterruptedException {
     ReleasedBackup backup =

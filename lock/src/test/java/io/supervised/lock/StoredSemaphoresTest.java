@@ -7,13 +7,13 @@ import io.supervised.engine.testing.ReleasedBackup;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A semaphore that the first version of its format has stored keeps its fences, and drops the holders and waiters of former nodes. */
+/** A semaphore that an earlier commit has stored keeps its fences, and drops the holders and waiters of former nodes. */
 @Tag("nodes")
 @SupervisedCluster(
     nodes = 1,
@@ -26,11 +26,13 @@ class StoredSemaphoresTest {
 
   private static final String CHILD = "fencedSemaphore-licences";
 
-  @Test
-  void a_stored_semaphore_continues(TestCluster cluster) throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(strings = {"a944020f", "adb286b6"})
+  void a_stored_semaphore_continues(String commit, TestCluster cluster)
+      throws InterruptedException {
     TestNode node = cluster.node(0);
-    ReleasedBackup backup = new ReleasedBackup(
-        node.get(ClusterSupervisor.class), Path.of("src/test/resources/a944020f"), "semaphores");
+    ReleasedBackup backup =
+        new ReleasedBackup(node.get(ClusterSupervisor.class), commit, "semaphores");
     FencedSemaphores semaphores = node.get(FencedSemaphores.class);
     if (ReleasedBackup.isWriting()) {
       assertThat(semaphores.tryAcquire("licences", 2, Duration.ZERO)).isPresent();

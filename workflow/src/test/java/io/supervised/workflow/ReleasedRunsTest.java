@@ -52,7 +52,7 @@ class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0b7fe460", "b355b744"})
+  @ValueSource(strings = {"0b7fe460", "b355b744", "adb286b6"})
   void each_stored_run_continues(String release, TestCluster cluster) throws IOException {
     ReleasedBackup backup =
         new ReleasedBackup(cluster.node(0).get(ClusterSupervisor.class), release, "workflows");

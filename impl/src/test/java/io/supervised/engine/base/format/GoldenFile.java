@@ -20,7 +20,7 @@ public record GoldenFile(String release, String name) {
 
   /** A file of the previous release. */
   public GoldenFile(String name) {
-    this("b355b744", name);
+    this("adb286b6", name);
   }
 
   /** A line for some bytes. */
