@@ -7,22 +7,22 @@ package io.supervised;
  * <p>With every durability, the state is replicated on a graceful stop: before passivation, a move,
  * an explicit or group restart, and when the work loop returns. If the child crashes but its node
  * survives, it resumes from the last answered call, unless
- * {@code supervised.bean.<name>.checkpoints} is false. State survives a restart of the whole
- * cluster only with a store.
+ * {@code supervised.bean.<name>.checkpoints} is false. Replicated state survives a restart of the whole
+ * cluster, unless {@code supervised.store.type} is {@code memory}.
  */
 public enum Durability {
   /**
    * Replicates only on a graceful stop or after a crash of the child. A node failure loses all
-   * changes since then. This is the default.
+   * changes since then, including those of calls that were answered.
    */
   HANDOFF,
 
   /**
    * Also replicates after each call, timer and message, before the reply is sent. An acknowledged
-   * change therefore survives a node failure, provided that there is another node or a store.
+   * change therefore survives a node failure, provided that there is another node or a store. This is the default.
    *
-   * <p>This adds one round trip to the slowest replica to the latency of a call that changes the
-   * state. While a node is joining, replies wait until it is part of the data grid. A call that
+   * <p>A call that changes the state waits for the slowest replica and for the store, and fails if
+   * the state exceeds {@code supervised.state.max-size}. While a node is joining, replies wait until it is part of the data grid. A call that
    * terminates its own child is answered once the termination is replicated.
    */
   EACH_CALL,
@@ -31,5 +31,11 @@ public enum Durability {
    * Also replicates periodically between calls, every {@link Supervised#saveEvery()}. A node
    * failure loses the changes since the last save.
    */
-  EVERY
+  EVERY,
+
+  /**
+   * The value of {@code supervised.defaults.durability}, or {@link #EACH_CALL} without that key. A
+   * bean that names no durability has this one.
+   */
+  AS_CONFIGURED
 }

@@ -304,12 +304,12 @@ public @interface Supervised {
   /**
    * When the state of a bean with {@link Keep} or {@link Stateful} is replicated.
    *
-   * <p>Default: {@link Durability#HANDOFF}, or {@link Durability#EACH_CALL} if {@code supervised.data-source} is set. Configuration key:
+   * <p>Default: {@link Durability#EACH_CALL}, unless {@code supervised.defaults.durability} names another. Configuration key:
    * {@code supervised.bean.<name>.durability}.
    *
    * @return the durability
    */
-  Durability durability() default Durability.HANDOFF;
+  Durability durability() default Durability.AS_CONFIGURED;
 
   /**
    * The replication interval for {@link Durability#EVERY}.

@@ -1,11 +1,10 @@
 package hello.endpoint;
 
-import io.supervised.Durability;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 
-@Supervised(durability = Durability.EACH_CALL)
+@Supervised
 public class TicketNumbers {
 
   @Keep

@@ -1,14 +1,13 @@
 package hello.guides;
 
 import io.supervised.ChildContext;
-import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Restart;
 import io.supervised.Run;
 import io.supervised.Supervised;
 import jakarta.inject.Inject;
 
-@Supervised(restart = Restart.TRANSIENT, durability = Durability.EACH_CALL)
+@Supervised(restart = Restart.TRANSIENT)
 public class Backfill {
 
   public interface Rows {

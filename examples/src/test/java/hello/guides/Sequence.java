@@ -1,12 +1,11 @@
 package hello.guides;
 
-import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Pipelined;
 import io.supervised.Supervised;
 
 @Pipelined
-@Supervised(durability = Durability.EACH_CALL)
+@Supervised
 public class Sequence {
   @Keep
   private long last;

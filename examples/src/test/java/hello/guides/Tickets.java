@@ -1,12 +1,11 @@
 package hello.guides;
 
-import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.spi.Coordination;
 
 @Coordination
-@Supervised(durability = Durability.EACH_CALL)
+@Supervised
 public class Tickets {
   @Keep
   private long last;

@@ -5,14 +5,13 @@ import static java.time.ZoneOffset.UTC;
 import io.supervised.AfterRestore;
 import io.supervised.ChildContext;
 import io.supervised.DeliveryPolicy;
-import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Supervised;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
 
-@Supervised(durability = Durability.EACH_CALL)
+@Supervised
 @DeliveryPolicy(maxAttempts = Integer.MAX_VALUE)
 public class Billing {
 

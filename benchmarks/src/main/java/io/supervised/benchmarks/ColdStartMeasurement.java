@@ -52,6 +52,8 @@ public final class ColdStartMeasurement {
     System.setProperty(
         "supervised.cluster.name", "cold-" + ProcessHandle.current().pid());
     System.setProperty("supervised.transport.port", "19300");
+    System.setProperty("supervised.store.type", "memory");
+    System.setProperty("supervised.defaults.durability", "handoff");
     try (SeContainer container = SeContainerInitializer.newInstance()
         .disableDiscovery()
         .addExtensions(new SupervisedExtension())

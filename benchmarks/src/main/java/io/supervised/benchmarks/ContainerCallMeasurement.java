@@ -44,6 +44,8 @@ public final class ContainerCallMeasurement {
   /** Runs the measurement. */
   public static void main(String[] args) {
     System.setProperty("supervised.transport.port", "19300");
+    System.setProperty("supervised.store.type", "memory");
+    System.setProperty("supervised.defaults.durability", "handoff");
     System.setProperty(
         "supervised.cluster.name", "benchmark-" + ProcessHandle.current().pid());
     try (SeContainer container = SeContainerInitializer.newInstance()

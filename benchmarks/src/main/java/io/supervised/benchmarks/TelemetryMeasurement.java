@@ -198,6 +198,8 @@ public final class TelemetryMeasurement {
 
   private static SeContainer node(boolean told) {
     System.setProperty("supervised.transport.port", "19300");
+    System.setProperty("supervised.store.type", "memory");
+    System.setProperty("supervised.defaults.durability", "handoff");
     System.setProperty(
         "supervised.cluster.name", "telemetry-" + ProcessHandle.current().pid());
     SeContainerInitializer container = SeContainerInitializer.newInstance()

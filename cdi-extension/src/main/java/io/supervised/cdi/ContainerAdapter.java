@@ -21,6 +21,11 @@ public interface ContainerAdapter {
     return false;
   }
 
+  /** Whether the container runs the application's tests, whose data must not outlive them. */
+  default boolean runsTests() {
+    return false;
+  }
+
   /** Notifies the synchronous observers of a cluster event on the current thread. */
   default void fire(BeanManager container, Object event, Annotation... qualifiers) {
     container.getEvent().select(qualifiers).fire(event);

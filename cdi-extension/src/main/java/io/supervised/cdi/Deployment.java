@@ -199,9 +199,10 @@ final class Deployment {
           type,
           "its name '" + name + "' must consist of " + ConfigReader.NAME_FORM + "; change it");
     }
-    int instances = config.instances(name, supervised.instances());
-    boolean everyNode = config.everyNode(name, supervised.everyNode());
-    boolean autoStart = config.autoStart(name, supervised.autoStart()) && !supervised.onDemand();
+    int instances = config.instances(name, type, supervised.instances());
+    boolean everyNode = config.everyNode(name, type, supervised.everyNode());
+    boolean autoStart =
+        config.autoStart(name, type, supervised.autoStart()) && !supervised.onDemand();
     if (instances < 1) {
       objectTo(type, "has " + instances + " instances: at least 1 is needed, or autoStart = false");
     }

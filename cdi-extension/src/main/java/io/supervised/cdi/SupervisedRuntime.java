@@ -160,7 +160,11 @@ public final class SupervisedRuntime {
     configured = deployment.configured(config, container, frames, contexts, calls, stubbed);
     configured.forEach(stubbed);
     List<SupervisedBean> all = deployment.withBuiltIn(configured, config);
-    config.warnOfUnknownKeys();
+    boolean testWithoutDatabase = settings.isMasked("supervised.store.data-source");
+    if (!all.isEmpty() && !adapter.runsTests() && !settings.isMasked("supervised.store.type")) {
+      configuration = config.withDefaultStore(configuration);
+    }
+    config.checkUnknownKeys();
     configuration = config.withSettings(configuration);
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
@@ -179,7 +183,6 @@ public final class SupervisedRuntime {
     if (configuration.strict()) {
       problems.addAll(hazards);
     }
-    boolean testWithoutDatabase = settings.isMasked("supervised.store.data-source");
     List<String> transactional = configured.stream()
         .filter(SupervisedBean::hasTransactionalState)
         .map(bean -> bean.type().getName())

@@ -128,6 +128,7 @@ final class Deployment
         "supervised.lease.duration", TimeFactor.seconds(10).toString(),
         "supervised.call.deadline", PATIENCE.toString(),
         "supervised.segments", "4",
+        "supervised.store.type", "memory",
         "supervised.strict", String.valueOf(strict));
     config = new SmallRyeConfigBuilder()
         .withSources(new PropertiesConfigSource(settings, "programs", 400))

@@ -6,6 +6,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.launcher.TestStores;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.Extension;
@@ -76,7 +77,7 @@ public final class Application implements AutoCloseable {
     all.put("supervised.call.deadline", TestTimeouts.SOON.toString());
     all.put("supervised.node.start-timeout", TestTimeouts.START.toString());
     all.put("supervised.lease.duration", TestTimeouts.LEASE.toString());
-    all.putAll(settings);
+    all.putAll(TestStores.memoryUnlessChosen(settings));
     return new Application(classes, all, extensions, beans);
   }
 

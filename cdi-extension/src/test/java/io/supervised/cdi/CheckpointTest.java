@@ -62,7 +62,11 @@ class CheckpointTest {
     LogBook log = new LogBook();
     application = Application.start(
         PORT,
-        Map.of("supervised.bean.large.checkpoints", "false"),
+        Map.of(
+            "supervised.defaults.durability",
+            "handoff",
+            "supervised.bean.large.checkpoints",
+            "false"),
         Account.class,
         Large.class,
         Durable.class,
@@ -211,9 +215,10 @@ class CheckpointTest {
     assertThat(account.add()).isEqualTo(2);
   }
 
-  @Test
-  void a_call_that_leaves_an_unsupported_value_is_rolled_back() {
-    Account account = child(Account.class, "unsupported");
+  @ParameterizedTest
+  @ValueSource(classes = {Account.class, Durable.class})
+  void a_call_that_leaves_an_unsupported_value_is_rolled_back(Class<? extends Account> type) {
+    Account account = child(type, type == Durable.class ? "durable-unsupported" : "unsupported");
     account.add();
 
     assertThatThrownBy(account::spoil).hasMessageContainingAll("SUPV01605", "attachment");
@@ -376,7 +381,7 @@ class CheckpointTest {
   @Supervised(onDemand = true, names = ".*[lL]arge")
   static class Large extends Account {}
 
-  @Supervised(durability = Durability.EACH_CALL)
+  @Supervised(onDemand = true, names = "durable.*", durability = Durability.EACH_CALL)
   static class Durable extends Account {
     CompletionStage<Integer> raceUntilGate() {
       race(new Racing());

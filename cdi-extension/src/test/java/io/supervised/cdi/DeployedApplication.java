@@ -26,6 +26,7 @@ public final class DeployedApplication {
   public static void run(int port, int range) {
     System.setProperty("supervised.transport.port", Integer.toString(port));
     System.setProperty("supervised.transport.port-range", Integer.toString(range));
+    System.setProperty("supervised.store.type", "memory");
     try (SeContainer container = SeContainerInitializer.newInstance()
         .disableDiscovery()
         .addProperty("org.jboss.weld.se.shutdownHook", false) // Weld's own would hold the loader
@@ -45,6 +46,7 @@ public final class DeployedApplication {
     } finally {
       System.clearProperty("supervised.transport.port");
       System.clearProperty("supervised.transport.port-range");
+      System.clearProperty("supervised.store.type");
       ConfigProviderResolver.instance().releaseConfig(ConfigProvider.getConfig());
     }
   }

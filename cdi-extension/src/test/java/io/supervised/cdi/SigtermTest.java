@@ -65,6 +65,7 @@ class SigtermTest {
     return Launcher.quickJvm(Main.class)
         .options(
             "-Dsupervised.node.name=ends",
+            "-Dsupervised.store.type=memory",
             "-Dsupervised.transport.port=" + PORT,
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,
             "-Dsupervised.cluster.name=extension-test",

@@ -99,6 +99,7 @@ class StatefulSetTest {
                 "-Dsupervised.transport.hosts=shop-0.shop-nodes,shop-1.shop-nodes,shop-2.shop-nodes",
                 "-Dsupervised.transport.bind-address=" + name + ".shop-nodes",
                 "-Dsupervised.transport.port=" + PORT,
+                "-Dsupervised.store.type=memory",
                 "-Dsupervised.transport.secret=known-to-these-pods",
                 "-Dsupervised.lease.duration=" + TestTimeouts.LEASE,
                 "-Dsupervised.node.start-timeout=" + START)

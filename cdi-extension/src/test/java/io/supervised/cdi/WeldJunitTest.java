@@ -22,16 +22,19 @@ import org.junit.jupiter.api.Test;
 class WeldJunitTest {
 
   private static final String CLUSTER = "supervised.cluster.name";
+  private static final String STORE = "supervised.store.type";
 
   /** Another build may run the same test at this moment. */
   @BeforeAll
   static void name_a_cluster_of_its_own() {
     System.setProperty(CLUSTER, "weld-junit-" + ProcessHandle.current().pid());
+    System.setProperty(STORE, "memory");
   }
 
   @AfterAll
   static void forget_it() {
     System.clearProperty(CLUSTER);
+    System.clearProperty(STORE);
   }
 
   @WeldSetup

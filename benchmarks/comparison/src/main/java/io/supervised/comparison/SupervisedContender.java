@@ -161,8 +161,8 @@ final class SupervisedContender implements Contender {
         || WORKLOAD.work() == Workload.Work.TRANSFER) {
       System.setProperty("supervised.call.deadline", "1m");
     }
-    if (WORKLOAD.durable()) {
-      System.setProperty("supervised.defaults.durability", "each-call");
+    if (!WORKLOAD.durable()) {
+      System.setProperty("supervised.defaults.durability", "handoff");
     }
     if (WORKLOAD.setup() != Workload.Setup.REPLICATED) {
       System.setProperty("supervised.registry", "distributed");
@@ -170,9 +170,10 @@ final class SupervisedContender implements Contender {
     if (WORKLOAD.setup() == Workload.Setup.PARTITIONED_TLS) {
       System.setProperty("supervised.transport.secret", "only-for-the-comparison-on-loopback");
     }
-    if (!WORKLOAD.database().isEmpty()) {
+    if (WORKLOAD.database().isEmpty()) {
+      System.setProperty("supervised.store.type", "memory");
+    } else {
       System.setProperty("supervised.store.data-source", "store");
-      System.setProperty("supervised.store.on-failure", "refuse");
     }
     return SeContainerInitializer.newInstance()
         .disableDiscovery()

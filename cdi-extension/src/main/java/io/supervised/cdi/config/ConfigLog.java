@@ -65,18 +65,29 @@ interface ConfigLog extends BasicLogger {
           + " up to %s. Check the host names if it does not start")
   void unknownHosts(List<String> hosts, @FormatWith(DurationText.class) Duration patience);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
-      id = 1200,
+      id = 308,
+      value = "The key '%s' in %s is unknown, and resembles '%s'. Correct it, or remove it")
+  String misspelled(String key, String source, String known);
+
+  @Message(
+      id = 309,
       value =
-          "The key '%s' in %s lacks its first letter and has no effect. Correct it, or save the file with LF or CRLF line ends")
-  void truncatedKey(String key, String source);
+          "The key '%s' is empty, so the node could start without its data, its cluster or its credentials."
+              + " Set a value, or remove the key%s")
+  String emptySelection(String key, String alternative);
+
+  @Message(id = Message.NONE, value = ". To leave it unset, write 'off', as in ${NAME:off}")
+  String orOff();
+
+  @Message(
+      id = 310,
+      value =
+          "No store is configured, and the disk of a Kubernetes pod ends with it. Set supervised.data-source to a database,"
+              + " supervised.store.path to a persistent volume, or supervised.store.type=memory to lose all data with the last node")
+  String storeNotChosen();
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 7000, value = "The production set-up of this node is incomplete. Also set %s")
   void productionIncomplete(String missing);
-
-  @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 7001, value = "This node is not set up for production. For that, set %s")
-  void notForProduction(String missing);
 }

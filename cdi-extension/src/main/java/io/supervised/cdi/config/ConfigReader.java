@@ -1,6 +1,7 @@
 package io.supervised.cdi.config;
 
 import io.supervised.Durability;
+import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.Discovery;
@@ -22,6 +23,8 @@ public final class ConfigReader {
   /** Describes the names that {@link #isName} accepts. */
   public static final String NAME_FORM =
       "1 to 200 of the letters a to z and A to Z, digits, and the characters . _ -";
+
+  static final String CLUSTER_NAME = "supervised.cluster.name";
 
   private final Keys keys;
   private final DataSourceLookup dataSources;
@@ -48,8 +51,8 @@ public final class ConfigReader {
     Optional<String> name = keys.text("supervised.node.name", NAME_FORM, ConfigReader::isName);
     Duration childStopTimeout =
         keys.duration("supervised.node.child-stop-timeout", defaults.childStopTimeout());
-    String clusterName = keys.text("supervised.cluster.name", NAME_FORM, ConfigReader::isName)
-        .orElse(cluster.name());
+    String clusterName =
+        keys.text(CLUSTER_NAME, NAME_FORM, ConfigReader::isName).orElse(cluster.name());
     Discovery discovery = new TransportReader(keys).discovery(clusterName, dataSources);
     Duration startTimeout = keys.duration("supervised.node.start-timeout", cluster.startTimeout());
     ClusterOptions plain = new ReplicaReader(keys)
@@ -78,6 +81,15 @@ public final class ConfigReader {
         childStopTimeout,
         new AdminReader(keys).admin(),
         keys.flag("supervised.strict", defaults.strict()));
+  }
+
+  /** Adds the default store, unless the application has chosen a store or memory. */
+  public Configuration withDefaultStore(Configuration node) {
+    ClusterOptions cluster = node.cluster();
+    return new StoreReader(keys, dataSources)
+        .defaultStore(cluster.name(), cluster.segments())
+        .map(store -> node.in(cluster.with(store)))
+        .orElse(node);
   }
 
   /** The context that calls carry. */
@@ -131,21 +143,31 @@ public final class ConfigReader {
   }
 
   /** The number of children of a bean. Its own key overrides the annotation, which overrides the default for all beans. */
-  public int instances(String bean, int annotated) {
-    int fallback = keys.number("supervised.defaults.instances", 1, 1_000_000, 1);
-    return keys.number(of(bean, "instances"), 1, 1_000_000, annotated == 1 ? fallback : annotated);
+  public int instances(String bean, Class<?> type, int annotated) {
+    int usual = inherited(type, keys.number("supervised.defaults.instances", 1, 1_000_000, 1), 1);
+    return keys.number(of(bean, "instances"), 1, 1_000_000, annotated == 1 ? usual : annotated);
   }
 
   /** Whether every node has a child of the bean. */
-  public boolean everyNode(String bean, boolean annotated) {
-    boolean fallback = keys.flag("supervised.defaults.every-node", false);
-    return keys.flag(of(bean, "every-node"), annotated || fallback);
+  public boolean everyNode(String bean, Class<?> type, boolean annotated) {
+    boolean usual = inherited(type, keys.flag("supervised.defaults.every-node", false), false);
+    return keys.flag(of(bean, "every-node"), annotated || usual);
   }
 
   /** Whether the bean's children start with the cluster. */
-  public boolean autoStart(String bean, boolean annotated) {
-    boolean fallback = keys.flag("supervised.defaults.auto-start", true);
-    return keys.flag(of(bean, "auto-start"), annotated && fallback);
+  public boolean autoStart(String bean, Class<?> type, boolean annotated) {
+    boolean usual = inherited(type, keys.flag("supervised.defaults.auto-start", true), true);
+    return keys.flag(of(bean, "auto-start"), annotated && usual);
+  }
+
+  private static <T> T inherited(Class<?> type, T configured, T builtIn) {
+    return inheritsDefaults(type) ? configured : builtIn;
+  }
+
+  /** The guarantees of Supervised and its libraries depend on how their own beans are declared. */
+  private static boolean inheritsDefaults(Class<?> type) {
+    return !type.isAnnotationPresent(Coordination.class)
+        && !ProductClasses.contains(type.getName());
   }
 
   /**
@@ -155,18 +177,15 @@ public final class ConfigReader {
    */
   public BeanPolicy policy(
       String bean, Class<?> type, BeanPolicy annotated, boolean saysMostRestarts) {
-    return new SupervisionReader(keys, !type.isAnnotationPresent(Coordination.class))
+    return new SupervisionReader(keys, inheritsDefaults(type))
         .policy(bean, annotated, saysMostRestarts);
   }
 
   /** The durability of the state of a bean's children. */
-  public Durability durability(String bean, Durability annotated) {
-    return new StateReader(keys).durability(bean, annotated);
-  }
-
-  /** Whether the store has {@code on-failure=refuse}, while no key sets the durability of the bean. */
-  public boolean lacksDurabilityForStrictStore(String bean) {
-    return new StateReader(keys).lacksDurabilityForStrictStore(bean);
+  public Durability durability(String bean, Class<?> type, Durability annotated) {
+    StateReader state = new StateReader(keys);
+    Durability usual = inherited(type, state.usualDurability(), Durability.EACH_CALL);
+    return state.durability(bean, annotated == Durability.AS_CONFIGURED ? usual : annotated);
   }
 
   /** Whether the children of a bean take a local checkpoint after each call. */
@@ -193,22 +212,20 @@ public final class ConfigReader {
     return node.admin().isEnabled() ? named.with(node.admin().withSettings(keys.given())) : named;
   }
 
-  /** Logs the settings that a node lacks for production: as a warning if {@code supervised.data-source} shows that it is meant for that. */
+  /** Warns of the settings that a node lacks, if {@code supervised.data-source} shows that it is meant for production. */
   public void logProductionGaps(Configuration node) {
-    String missing = String.join(", ", ProductionGaps.of(node));
-    if (missing.isEmpty()) {
-      return;
-    }
-    if (keys.raw(ProductionDefaults.KEY).isPresent()) {
-      ConfigLog.LOG.productionIncomplete(missing);
-    } else {
-      ConfigLog.LOG.notForProduction(missing);
+    List<String> missing = ProductionGaps.of(node);
+    if (!missing.isEmpty() && keys.raw(ProductionDefaults.KEY).isPresent()) {
+      ConfigLog.LOG.productionIncomplete(String.join(", ", missing));
     }
   }
 
-  /** Warns of each key under {@code supervised.*} that was never read. Called last. */
-  public void warnOfUnknownKeys() {
-    keys.warnOfUnknown();
+  /**
+   * Reports each key that was never read: as a problem if it is a misspelling of a known one, and otherwise as a warning. Called after all
+   * keys were read.
+   */
+  public void checkUnknownKeys() {
+    keys.checkUnknown();
   }
 
   /** Whether a bean or a node can have this name. */

@@ -2,7 +2,6 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.text.Quotes;
-import io.supervised.engine.base.text.Spelling;
 import io.supervised.engine.node.options.Setting;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -22,11 +21,17 @@ import java.util.stream.Collectors;
  */
 final class Keys {
 
-  private static final String PREFIX = "supervised.";
+  static final String PREFIX = "supervised.";
   private static final Pattern OURS = Pattern.compile("(%[^.]+\\.)?supervised\\.");
   private static final Pattern INVISIBLE = Pattern.compile("[^!-~]");
 
   private static final Pattern QUOTE = Pattern.compile("[\"\u201c\u201d\u201e]|^'|'$");
+
+  /** The keys that select the store, the discovery or the credentials. They must not be empty, and {@code off} leaves them unset. */
+  private static final Pattern SELECTING = Pattern.compile(
+      "supervised\\.((store\\.|transport\\.|quorum\\.)?data-source|store\\.path|admin\\.token"
+          + "|transport\\.(hosts|dns|secret|secret-file)"
+          + "|(transport|admin)\\.tls\\.(certificate|key|trust|key-store|trust-store))");
 
   private final Settings settings;
   private final List<String> problems = new ArrayList<>();
@@ -141,7 +146,7 @@ final class Keys {
             : expected));
   }
 
-  private void add(String problem) {
+  void add(String problem) {
     if (!problems.contains(problem)) {
       problems.add(problem);
     }
@@ -160,30 +165,18 @@ final class Keys {
         add(ConfigLog.LOG.notReadable(
             settings.source(key),
             wide ? "UTF-16" : "a form with invisible characters before a key"));
-      } else if (key.startsWith(PREFIX.substring(1))) {
-        // SmallRye Config drops the character after a line end that is a lone CR
-        ConfigLog.LOG.truncatedKey(key, settings.source(key));
       }
     }
   }
 
-  /** Warns of each key under the prefix that was never read. */
-  void warnOfUnknown() {
-    Set<String> given = settings.keys();
-    Set<String> variables = known.stream().map(Variables::of).collect(Collectors.toSet());
-    for (String key : given) {
-      if (key.startsWith(Variables.PREFIX)) {
-        if (!variables.contains(key)
-            && !Variables.OF_COMMAND_LINE.contains(key)
-            && !Variables.isOfService(key, given)) {
-          ConfigLog.LOG.unknown(key, Spelling.nearest(key, variables));
-        }
-      } else if (low(key).startsWith(PREFIX)
-          && !known.contains(key)
-          && !given.contains(Variables.of(key))) { // otherwise reported under the variable's name
-        ConfigLog.LOG.unknown(key, Spelling.nearest(low(key), known));
-      }
-    }
+  /** Reports each key that was never read. */
+  void checkUnknown() {
+    new UnknownKeys(settings, known).check(this::add);
+  }
+
+  /** Whether the node runs in a pod, to which Kubernetes gives the address of its API server. */
+  boolean isOnKubernetes() {
+    return settings.value("KUBERNETES_SERVICE_HOST").isPresent();
   }
 
   /** All settings under our prefix. Hides secrets, and the values of keys that no reader has asked for: those may be mistyped secrets. */
@@ -221,9 +214,20 @@ final class Keys {
     Optional<String> value =
         settings.value(key).map(text -> text.replace("\uFEFF", "").trim());
     if (first && value.isEmpty()) {
+      checkAbsent(key);
+    }
+    return value.filter(
+        text -> !(text.equalsIgnoreCase("off") && SELECTING.matcher(key).matches()));
+  }
+
+  private void checkAbsent(String key) {
+    if (settings.isBlank(key) && SELECTING.matcher(key).matches()) {
+      add(ConfigLog.LOG.emptySelection(key, ConfigLog.LOG.orOff()));
+    } else if (settings.isBlank(key) && key.equals(ConfigReader.CLUSTER_NAME)) {
+      add(ConfigLog.LOG.emptySelection(key, ""));
+    } else {
       settings.withoutValue(key).ifPresent(written -> withoutValue(key, written));
     }
-    return value;
   }
 
   private void withoutValue(String key, String written) {

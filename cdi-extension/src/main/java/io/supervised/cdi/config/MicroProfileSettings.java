@@ -88,6 +88,12 @@ record MicroProfileSettings(Config config) implements Settings {
         .map(ConfigValue::getRawValue);
   }
 
+  @Override
+  public boolean isBlank(String key) {
+    return Settings.super.isBlank(key)
+        || found(key).map(ConfigValue::getValue).filter(String::isBlank).isPresent();
+  }
+
   /** Empty before MicroProfile Config 2.0, which lacks {@code ConfigValue}. */
   private Optional<ConfigValue> found(String key) {
     try {

@@ -19,15 +19,9 @@ record ProductionDefaults(Function<String, Optional<String>> configured) {
       case TransportReader.DATA_SOURCE -> sourceUnless(TransportReader.HOSTS, TransportReader.DNS);
       case OwnershipReader.DATA_SOURCE -> sourceUnless(TransportReader.DATA_SOURCE);
       case StoreReader.DATA_SOURCE -> sourceUnless(StoreReader.PATH);
-      case StoreReader.ON_FAILURE -> implied("refuse");
-      case ReplicaReader.REGISTRY -> implied("distributed");
-      case StateReader.DEFAULT_DURABILITY -> implied("each-call");
+      case ReplicaReader.REGISTRY -> source().map(name -> "distributed");
       default -> Optional.empty();
     };
-  }
-
-  private Optional<String> implied(String value) {
-    return source().map(name -> value);
   }
 
   private Optional<String> sourceUnless(String... alternatives) {

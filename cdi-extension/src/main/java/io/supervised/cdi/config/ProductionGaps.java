@@ -14,13 +14,8 @@ final class ProductionGaps {
   static List<String> of(Configuration node) {
     ClusterOptions cluster = node.cluster();
     List<String> missing = new ArrayList<>();
-    if (cluster.store().isEmpty()) {
-      missing.add(ProductionDefaults.KEY + " (state survives a full restart)");
-    } else if (!cluster.store().get().policy().refuses()) {
-      missing.add(StoreReader.ON_FAILURE + "=refuse (only stored changes are acknowledged)");
-    }
     if (node.hasDefaultClusterName()) {
-      missing.add("supervised.cluster.name (separates applications and environments)");
+      missing.add(ConfigReader.CLUSTER_NAME + " (separates applications and environments)");
     }
     if (cluster.credentials().isEmpty()) {
       missing.add(CredentialsReader.SECRET + " (authenticates and encrypts)");

@@ -14,6 +14,11 @@ public interface Settings {
     return Optional.empty();
   }
 
+  /** Whether a key is set, but blank once its variables are expanded. */
+  default boolean isBlank(String key) {
+    return withoutValue(key).filter(String::isBlank).isPresent();
+  }
+
   /** Whether a {@link SettingsMask} hides the key. */
   default boolean isMasked(String key) {
     return false;

@@ -9,8 +9,6 @@ import java.util.Optional;
 /** Reads {@code supervised.state.*}, and the durability settings of each bean. */
 final class StateReader {
 
-  static final String DEFAULT_DURABILITY = "supervised.defaults.durability";
-
   private static final int SMALLEST = 1_024;
   private static final int LARGEST = 256 << 20;
   private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -30,23 +28,19 @@ final class StateReader {
         "supervised.state.max-size", SMALLEST, LARGEST, SupervisionOptions.DEFAULT_MAX_STATE);
   }
 
-  /** The bean's key overrides the annotation. The default for all beans applies if the annotation has its default value. */
-  Durability durability(String bean, Durability annotated) {
-    Durability usual = durability(DEFAULT_DURABILITY).orElse(Durability.HANDOFF);
-    return durability(of(bean, "durability"))
-        .orElse(annotated == Durability.HANDOFF ? usual : annotated);
+  /** The durability of the beans that name none. */
+  Durability usualDurability() {
+    return durability("supervised.defaults.durability").orElse(Durability.EACH_CALL);
   }
 
-  /** Whether the store is strict, while no key sets the durability of the bean. */
-  boolean lacksDurabilityForStrictStore(String bean) {
-    return keys.raw(StoreReader.ON_FAILURE).filter("refuse"::equalsIgnoreCase).isPresent()
-        && keys.raw(DEFAULT_DURABILITY).isEmpty()
-        && keys.raw(of(bean, "durability")).isEmpty();
+  /** The bean's key overrides the annotation. */
+  Durability durability(String bean, Durability annotated) {
+    return durability(of(bean, "durability")).orElse(annotated);
   }
 
   private Optional<Durability> durability(String key) {
     return keys.word(key, "'handoff', 'each-call' or 'every'", WORDS::containsKey)
-        .map(given -> WORDS.getOrDefault(given, Durability.HANDOFF));
+        .map(WORDS::get);
   }
 
   Duration interval(String bean, Duration annotated) {

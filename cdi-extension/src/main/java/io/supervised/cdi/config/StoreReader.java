@@ -13,7 +13,8 @@ final class StoreReader {
 
   static final String PATH = "supervised.store.path";
   static final String DATA_SOURCE = "supervised.store.data-source";
-  static final String ON_FAILURE = "supervised.store.on-failure";
+  private static final String TYPE = "supervised.store.type";
+  private static final String ON_FAILURE = "supervised.store.on-failure";
 
   private final Keys keys;
   private final DataSourceLookup dataSources;
@@ -23,30 +24,58 @@ final class StoreReader {
     this.dataSources = dataSources;
   }
 
-  /** The store that preserves children across a restart of the cluster, if one is configured. */
+  /** The store that the application has configured, if any. */
   Optional<Store> store(String cluster, int segments) {
     Optional<Path> path = keys.text(
             PATH, StorePath.FORM, text -> StorePath.parse(text).isPresent())
         .flatMap(StorePath::parse);
     Optional<String> name = keys.dataSource(DATA_SOURCE);
-    boolean force = keys.flag("supervised.store.sync", false);
+    boolean sync = sync();
     if (path.isPresent() && name.isPresent()) {
       keys.problem(DATA_SOURCE, name.get(), "no value, since " + PATH + " is set");
     }
+    if (isMemory() && isLocated()) {
+      keys.problem(
+          TYPE,
+          "memory",
+          "'persistent', since " + PATH + ", " + DATA_SOURCE + " or " + ProductionDefaults.KEY
+              + " is set");
+    }
     FailurePolicy policy = policy();
     Clock clock = Clock.systemUTC();
-    return path.map(directory -> Store.in(directory, cluster, segments, force, clock))
+    return path.map(directory -> Store.in(directory, cluster, segments, sync, clock))
         .or(() -> name.map(
             source -> DatabaseStore.in(() -> dataSources.find(source), cluster, segments, clock)))
         .map(store -> store.with(policy));
   }
 
-  private FailurePolicy policy() {
-    boolean refuses = keys.choice(ON_FAILURE, "continue", "refuse").equals("refuse");
-    if (refuses && keys.raw(PATH).isEmpty() && keys.raw(DATA_SOURCE).isEmpty()) {
-      keys.problem(
-          ON_FAILURE, "refuse", "'continue', unless " + PATH + " or " + DATA_SOURCE + " is set");
+  /** The store of an application that has chosen neither a location nor memory. */
+  Optional<Store> defaultStore(String cluster, int segments) {
+    if (isMemory() || isLocated()) {
+      return Optional.empty();
+    } else if (keys.isOnKubernetes()) {
+      keys.add(ConfigLog.LOG.storeNotChosen());
+      return Optional.empty();
     }
+    Path directory = DefaultDirectory.of(System::getProperty);
+    return Optional.of(
+        Store.in(directory, cluster, segments, sync(), Clock.systemUTC()).with(policy()));
+  }
+
+  private boolean isMemory() {
+    return keys.choice(TYPE, "persistent", "memory").equals("memory");
+  }
+
+  private boolean isLocated() {
+    return keys.raw(PATH).isPresent() || keys.raw(DATA_SOURCE).isPresent();
+  }
+
+  private boolean sync() {
+    return keys.flag("supervised.store.sync", true);
+  }
+
+  private FailurePolicy policy() {
+    boolean refuses = keys.choice(ON_FAILURE, "refuse", "continue").equals("refuse");
     Duration timeout = keys.duration(
         "supervised.store.timeout",
         Duration.ofMillis(100),

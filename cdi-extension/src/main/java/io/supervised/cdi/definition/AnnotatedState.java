@@ -1,7 +1,5 @@
 package io.supervised.cdi.definition;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.supervised.Durability;
 import io.supervised.Supervised;
 import io.supervised.TransactionalState;
@@ -13,12 +11,11 @@ import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.adapter.AdapterDefinition;
 import io.supervised.engine.feature.query.IndexedFields;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Derives the state rules of a bean from its class, its annotation and the configuration. */
@@ -33,6 +30,9 @@ public record AnnotatedState(
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
 
+  /** The durabilities that promise something, which a bean without state cannot keep. */
+  private static final Set<Durability> SAVING = Set.of(Durability.EACH_CALL, Durability.EVERY);
+
   /** For an application without adapters. */
   public AnnotatedState(Class<?> type, String name, Supervised annotation, ConfigReader config) {
     this(type, name, annotation, config, List.of());
@@ -46,7 +46,7 @@ public record AnnotatedState(
       objections.accept(
           "has the stateVersion " + annotation.stateVersion() + "; make it 0 or more");
     }
-    Durability durability = config.durability(name, annotation.durability());
+    Durability durability = config.durability(name, type, annotation.durability());
     Optional<StateRules> rules = StateRules.of(
         type,
         isTransactional() ? Durability.EACH_CALL : durability,
@@ -59,7 +59,7 @@ public record AnnotatedState(
         objections.accept(
             "has @TransactionalState, but no state: put @Keep on fields, or remove it");
       }
-      if (annotation.durability() != Durability.HANDOFF && EntityType.of(type).isEmpty()) {
+      if (SAVING.contains(annotation.durability()) && EntityType.of(type).isEmpty()) {
         objections.accept(
             "has a durability, but no state: implement Stateful, put @Keep on fields, or remove it");
       }
@@ -71,28 +71,8 @@ public record AnnotatedState(
             "has @Indexed fields, but its queries would miss calls with the durability "
                 + durability + "; remove that setting");
       }
-      if (config.lacksDurabilityForStrictStore(name) && !declaresDurability()) {
-        DefinitionLog.LOG.durabilityNotChosen(type.getName(), name);
-      }
     }
     return rules.map(present -> present.withCheckpoints(config.checkpoints(name)));
-  }
-
-  private boolean declaresDurability() {
-    return isTransactional() || annotation.durability() != Durability.HANDOFF || mentionsHandoff();
-  }
-
-  /**
-   * Reflection cannot distinguish an explicit {@code HANDOFF} from the default, but only the former puts both names into the class file.
-   */
-  private boolean mentionsHandoff() {
-    try (InputStream file =
-        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      String constants = file == null ? "" : new String(file.readAllBytes(), ISO_8859_1);
-      return constants.contains("durability") && constants.contains("HANDOFF");
-    } catch (IOException unreadable) {
-      return false; // the warning names a key that also records the choice
-    }
   }
 
   private boolean isTransactional() {

@@ -36,12 +36,4 @@ interface DefinitionLog extends BasicLogger {
 
   @Message(id = 2803, value = "Supervised does not run a schedule of %s, because %s() %s")
   String scheduleIgnored(String bean, String method, String reason);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 2819,
-      value =
-          "Supervised bean %s has the default durability, so a crash can lose its acknowledged calls despite supervised.store.on-failure=refuse."
-              + " Declare durability = EACH_CALL, or accept that with durability = HANDOFF or supervised.bean.%s.durability=handoff")
-  void durabilityNotChosen(String bean, String name);
 }

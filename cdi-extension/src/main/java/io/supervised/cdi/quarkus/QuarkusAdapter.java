@@ -64,6 +64,16 @@ final class QuarkusAdapter implements ContainerAdapter {
   }
 
   @Override
+  public boolean runsTests() {
+    try {
+      Class<?> modes = Class.forName("io.quarkus.runtime.LaunchMode", false, loader);
+      return ((Enum<?>) modes.getMethod("current").invoke(null)).name().equals("TEST");
+    } catch (ReflectiveOperationException changed) {
+      throw new LinkageError("the launch mode of Quarkus is not accessible", changed);
+    }
+  }
+
+  @Override
   public void fire(BeanManager container, Object event, Annotation... qualifiers) {
     Notification notification = notification(event, qualifiers);
     Set<Map.Entry<Class<?>, Method>> told = new HashSet<>();

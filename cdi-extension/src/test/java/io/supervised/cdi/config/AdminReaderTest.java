@@ -68,7 +68,7 @@ class AdminReaderTest {
         "of somebody else");
     ConfigReader reader = TestSettings.reader(new TestSettings(given));
     Configuration node = reader.node();
-    reader.instances("cart", 1);
+    reader.instances("cart", Object.class, 1);
     assertThat(reader.withSettings(node).admin().configured())
         .hasSize(7)
         .extracting(Setting::value)

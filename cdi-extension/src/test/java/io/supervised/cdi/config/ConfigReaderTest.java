@@ -2,6 +2,8 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.Durability;
+import io.supervised.cdi.transaction.UnitReceipt;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.cluster.peer.DnsDiscovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
@@ -244,9 +246,9 @@ class ConfigReaderTest {
   void a_key_of_the_bean_comes_before_the_annotation_and_that_before_the_default_for_all() {
     values.put("supervised.defaults.instances", "3");
     values.put("supervised.bean.cart.instances", "5");
-    assertThat(reader.instances("cart", 4)).isEqualTo(5);
-    assertThat(reader.instances("mailer", 4)).isEqualTo(4);
-    assertThat(reader.instances("mailer", 1)).isEqualTo(3);
+    assertThat(reader.instances("cart", Object.class, 4)).isEqualTo(5);
+    assertThat(reader.instances("mailer", Object.class, 4)).isEqualTo(4);
+    assertThat(reader.instances("mailer", Object.class, 1)).isEqualTo(3);
   }
 
   @Test
@@ -255,25 +257,25 @@ class ConfigReaderTest {
     values.put("supervised.defaults.auto-start", "false");
     values.put("supervised.bean.cart.every-node", "false");
     values.put("supervised.defaults.every-node", "true");
-    assertThat(reader.autoStart("cart", true)).isTrue();
-    assertThat(reader.autoStart("mailer", true)).isFalse();
-    assertThat(reader.everyNode("cart", true)).isFalse();
-    assertThat(reader.everyNode("mailer", false)).isTrue();
+    assertThat(reader.autoStart("cart", Object.class, true)).isTrue();
+    assertThat(reader.autoStart("mailer", Object.class, true)).isFalse();
+    assertThat(reader.everyNode("cart", Object.class, true)).isFalse();
+    assertThat(reader.everyNode("mailer", Object.class, false)).isTrue();
   }
 
   @Test
-  void an_unknown_key_is_a_warning_that_names_the_nearest_known_one() {
-    values.put("supervised.nodes.name", "ann");
-    values.put("supervised.bean.cart.instanzes", "2");
-    values.put("other.key", "x");
-    reader.node();
-    reader.instances("cart", 1);
-    assertThat(warnings(reader::warnOfUnknownKeys))
-        .containsExactlyInAnyOrder(
-            "SUPV00301: The key 'supervised.nodes.name' is unknown and has no effect; did you mean"
-                + " 'supervised.node.name'?",
-            "SUPV00301: The key 'supervised.bean.cart.instanzes' is unknown and has no effect; did"
-                + " you mean 'supervised.bean.cart.instances'?");
+  void the_defaults_for_all_beans_do_not_apply_to_those_of_the_product() {
+    values.put("supervised.defaults.auto-start", "false");
+    values.put("supervised.defaults.every-node", "true");
+    values.put("supervised.defaults.instances", "2");
+    values.put("supervised.defaults.durability", "handoff");
+    assertThat(reader.autoStart("own", UnitReceipt.class, true)).isTrue();
+    assertThat(reader.everyNode("own", UnitReceipt.class, false)).isFalse();
+    assertThat(reader.instances("own", UnitReceipt.class, 1)).isEqualTo(1);
+    assertThat(reader.durability("own", UnitReceipt.class, Durability.AS_CONFIGURED))
+        .isEqualTo(Durability.EACH_CALL);
+    assertThat(reader.instances("cart", ConfigReaderTest.class, 1)).isEqualTo(2);
+    assertThat(warnings(reader::checkUnknownKeys)).isEmpty();
   }
 
   @Test

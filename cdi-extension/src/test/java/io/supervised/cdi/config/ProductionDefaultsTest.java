@@ -2,7 +2,6 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.Durability;
 import io.supervised.cdi.LogBook;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
@@ -24,18 +23,13 @@ class ProductionDefaultsTest {
     return cluster;
   }
 
-  private Durability durability() {
-    return TestSettings.reader(settings).durability("tally", Durability.HANDOFF);
-  }
-
   @Test
-  void one_key_selects_database_discovery_a_strict_store_and_partitioned_durable_state() {
+  void one_key_selects_database_discovery_a_database_store_and_partitioned_state() {
     ClusterOptions cluster = cluster();
     assertThat(cluster.discovery()).isInstanceOf(DatabaseDiscovery.class);
     assertThat(cluster.distributed()).isTrue();
     assertThat(cluster.store().orElseThrow().isShared()).isTrue();
     assertThat(cluster.store().orElseThrow().policy().refuses()).isTrue();
-    assertThat(durability()).isEqualTo(Durability.EACH_CALL);
   }
 
   @Test
@@ -44,14 +38,12 @@ class ProductionDefaultsTest {
         "supervised.transport.hosts", "127.0.0.1",
         "supervised.store.path", "data",
         "supervised.store.on-failure", "continue",
-        "supervised.registry", "replicated",
-        "supervised.defaults.durability", "handoff"));
+        "supervised.registry", "replicated"));
     ClusterOptions cluster = cluster();
     assertThat(cluster.discovery()).isInstanceOf(HostsDiscovery.class);
     assertThat(cluster.distributed()).isFalse();
     assertThat(cluster.store().orElseThrow().isShared()).isFalse();
     assertThat(cluster.store().orElseThrow().policy().refuses()).isFalse();
-    assertThat(durability()).isEqualTo(Durability.HANDOFF);
   }
 
   @Test
@@ -89,7 +81,7 @@ class ProductionDefaultsTest {
     assertThat(gaps()).isEmpty();
 
     settings.clear();
-    assertThat(gaps()).singleElement().asString().contains("SUPV07001", "supervised.data-source");
+    assertThat(gaps()).isEmpty();
   }
 
   private List<String> gaps() {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreReaderTest {
@@ -21,15 +22,39 @@ class StoreReaderTest {
     DataSourceLookup none = name -> {
       throw new IllegalStateException("no " + name);
     };
-    Optional<Store> read = new StoreReader(keys, none).store("shop", 64);
+    StoreReader reader = new StoreReader(keys, none);
+    Optional<Store> read = reader.store("shop", 64).or(() -> reader.defaultStore("shop", 64));
     problems = keys.problems();
     return read;
   }
 
   @Test
-  void nothing_outlives_the_cluster_unless_a_place_is_given() {
-    assertThat(read(Map.of())).isEmpty();
+  void the_default_is_a_directory_unless_memory_is_chosen() {
+    assertThat(read(Map.of()))
+        .hasValueSatisfying(store -> assertThat(store.isShared()).isFalse());
     assertThat(problems).isEmpty();
+    assertThat(read(Map.of("supervised.store.type", "memory"))).isEmpty();
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void a_pod_must_choose() {
+    assertThat(read(Map.of("KUBERNETES_SERVICE_HOST", "api"))).isEmpty();
+    assertThat(problems).singleElement().asString().contains("SUPV00310");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"store.type, memory", "store.path, /data", "data-source, shop"})
+  void a_pod_that_has_chosen_is_accepted(String key, String value) {
+    read(Map.of("KUBERNETES_SERVICE_HOST", "api", "supervised." + key, value));
+    assertThat(problems).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"store.path", "store.data-source", "data-source"})
+  void memory_beside_a_location_is_refused(String key) {
+    read(Map.of("supervised.store.type", "memory", "supervised." + key, "shop"));
+    assertThat(problems).singleElement().asString().contains("SUPV00300", "supervised.store.type");
   }
 
   @Test
@@ -75,18 +100,21 @@ class StoreReaderTest {
   }
 
   @Test
-  void refusing_is_opt_in_and_needs_a_store() {
+  void every_store_refuses_unless_it_is_to_continue() {
+    assertThat(read(Map.of()).orElseThrow().policy().refuses()).isTrue();
     assertThat(
             read(Map.of("supervised.store.path", "data")).orElseThrow().policy().refuses())
-        .isFalse();
-    assertThat(
-            read(Map.of("supervised.store.path", "data", "supervised.store.on-failure", "refuse"))
-                .orElseThrow()
-                .policy()
-                .refuses())
         .isTrue();
-    read(Map.of("supervised.store.on-failure", "refuse"));
-    assertThat(problems).singleElement().asString().contains("supervised.store.on-failure");
+    assertThat(read(Map.of("supervised.store.data-source", "shop"))
+            .orElseThrow()
+            .policy()
+            .refuses())
+        .isTrue();
+    assertThat(read(Map.of("supervised.store.on-failure", "continue"))
+            .orElseThrow()
+            .policy()
+            .refuses())
+        .isFalse();
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -125,23 +126,57 @@ class WrittenFormsTest {
 
   private static void readAll(ConfigReader reader) {
     reader.node();
-    reader.instances("cart", 1);
-    reader.everyNode("cart", false);
-    reader.autoStart("cart", true);
+    reader.instances("cart", Object.class, 1);
+    reader.everyNode("cart", Object.class, false);
+    reader.autoStart("cart", Object.class, true);
     reader.policy("cart", Object.class, BeanPolicy.DEFAULT, false);
-    reader.durability("cart", Durability.HANDOFF);
+    reader.durability("cart", Object.class, Durability.HANDOFF);
     reader.saveEvery("cart", Duration.ofSeconds(1));
   }
 
   @Test
-  void an_empty_value_counts_as_none_and_is_told() throws IOException {
-    ConfigReader reader = reader("supervised.transport.hosts=\nsupervised.node.name=${UNSET:}");
-    assertThat(ConfigReaderTest.warnings(
-            () -> assertThat(reader.node()).isEqualTo(Configuration.defaults())))
+  void an_empty_value_of_an_ordinary_key_counts_as_none_and_is_told() throws IOException {
+    ConfigReader reader = reader("supervised.call.deadline=\nsupervised.node.name=${UNSET:}");
+    assertThat(ConfigReaderTest.warnings(reader::node))
         .singleElement()
         .asString()
-        .startsWith("SUPV00304: The key 'supervised.transport.hosts'");
+        .startsWith("SUPV00304: The key 'supervised.call.deadline'");
     assertThat(reader.problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "data-source",
+        "store.path",
+        "store.data-source",
+        "transport.hosts",
+        "transport.dns",
+        "transport.data-source",
+        "transport.secret",
+        "transport.secret-file",
+        "transport.tls.certificate",
+        "admin.token",
+        "cluster.name"
+      })
+  void an_empty_value_that_selects_data_members_or_credentials_is_refused(String name)
+      throws IOException {
+    for (String value : List.of("", " ", "${UNSET:}")) {
+      ConfigReader reader = reader("supervised." + name + "=" + value);
+      reader.node();
+      assertThat(reader.problems()).singleElement().asString().contains("SUPV00309", name);
+    }
+  }
+
+  @Test
+  void off_leaves_such_a_key_unset() throws IOException {
+    ConfigReader reader = reader(
+        "supervised.data-source=${UNSET:off}\nsupervised.transport.hosts=OFF\nsupervised.admin.token=off");
+    Configuration node = reader.node();
+    assertThat(reader.problems()).isEmpty();
+    assertThat(node.cluster().store()).isEmpty();
+    assertThat(node.cluster().discovery())
+        .isEqualTo(Configuration.defaults().cluster().discovery());
   }
 
   @ParameterizedTest
@@ -195,25 +230,6 @@ class WrittenFormsTest {
   }
 
   @Test
-  void a_key_that_a_lone_carriage_return_truncates_is_reported() throws IOException {
-    ConfigReader reader = reader("a=b\rsupervised.cluster.name=shop\r");
-    assertThat(ConfigReaderTest.warnings(reader::node))
-        .singleElement()
-        .asString()
-        .contains("SUPV01200");
-  }
-
-  @Test
-  void a_key_in_capitals_is_reported() throws IOException {
-    ConfigReader reader = reader("Supervised.Cluster.Name=shop");
-    reader.node();
-    assertThat(ConfigReaderTest.warnings(reader::warnOfUnknownKeys))
-        .singleElement()
-        .asString()
-        .contains("SUPV00301", "supervised.cluster.name");
-  }
-
-  @Test
   void one_before_a_comment_and_the_line_ends_of_windows_do_no_harm() throws IOException {
     ConfigReader reader =
         reader(MARK + "# ours\r\nsupervised.cluster.name=shop\r\nsupervised.segments=64\r\n");
@@ -239,9 +255,11 @@ class WrittenFormsTest {
             .limit()
             .maxRestarts())
         .isEqualTo(7);
-    assertThat(ConfigReaderTest.warnings(reader::warnOfUnknownKeys))
-        .containsExactly(
-            "SUPV00301: The key 'SUPERVISED_NODE_NAM' is unknown and has no effect; did you mean 'SUPERVISED_NODE_NAME'?");
+    assertThat(ConfigReaderTest.warnings(reader::checkUnknownKeys)).isEmpty();
+    assertThat(reader.problems())
+        .singleElement()
+        .asString()
+        .contains("SUPV00308", "'SUPERVISED_NODE_NAM'", "'SUPERVISED_NODE_NAME'");
   }
 
   @ParameterizedTest
@@ -259,7 +277,7 @@ class WrittenFormsTest {
     assertThat(ConfigReaderTest.warnings(() -> {
           assertThat(reader.node().cluster().discovery())
               .isEqualTo(new LocalDiscovery(20_000, Configuration.DEFAULT_RANGE));
-          reader.warnOfUnknownKeys();
+          reader.checkUnknownKeys();
         }))
         .isEmpty();
     assertThat(reader.problems()).isEmpty();

@@ -2,7 +2,6 @@ package io.supervised.examples.quickstart;
 
 import io.supervised.AfterRestore;
 import io.supervised.ChildContext;
-import io.supervised.Durability;
 import io.supervised.Every;
 import io.supervised.Keep;
 import io.supervised.Supervised;
@@ -18,7 +17,7 @@ import java.io.IOException;
  * <p>{@code supervised.bean.fileTally.instances} is set to the number of files, which creates
  * {@code fileTally-0}, {@code fileTally-1} and so on.
  */
-@Supervised(durability = Durability.EACH_CALL)
+@Supervised
 public class FileTally {
 
   static final int SLICES = 24;

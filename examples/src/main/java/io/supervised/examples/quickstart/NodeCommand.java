@@ -31,6 +31,7 @@ record NodeCommand(Settings settings, Path files) {
         "-Dsupervised.node.name=" + node,
         "-Dsupervised.cluster.name=" + clusterName(ProcessHandle.current().pid()),
         "-Dsupervised.strict=true",
+        "-Dsupervised.store.type=memory",
         "-Dsupervised.transport.port=" + settings.port(),
         "-Dsupervised.transport.port-range=" + Settings.PORTS,
         "-Dsupervised.node.start-timeout=" + START_LIMIT,

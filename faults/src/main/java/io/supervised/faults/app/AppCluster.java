@@ -1,6 +1,7 @@
 package io.supervised.faults.app;
 
 import io.supervised.launcher.Launcher;
+import io.supervised.launcher.TestStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,8 @@ public final class AppCluster implements AutoCloseable {
             "-Djava.util.logging.manager=" + ShutdownLogManager.class.getName(),
             "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n")
         .optionsFrom("app.jvm");
-    properties.forEach((key, value) -> launcher.options("-D" + key + "=" + value));
+    TestStores.memoryUnlessChosen(properties)
+        .forEach((key, value) -> launcher.options("-D" + key + "=" + value));
     AppProcess node =
         new AppProcess(name, launcher.behind(prefix).answering().appendLog(log).start(), log);
     started.add(node);

@@ -122,8 +122,6 @@ public final class ProductionRun {
         AppNode.DISCOVERY_DATA_SOURCE,
         "supervised.store.data-source",
         AppNode.DATA_SOURCE,
-        "supervised.store.on-failure",
-        "refuse",
         AppNode.GRID_RETENTION,
         "PT1M", // more than twice the lag of a copy
         "supervised.node.start-timeout",

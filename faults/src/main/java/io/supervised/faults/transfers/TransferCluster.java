@@ -82,7 +82,6 @@ final class TransferCluster implements AutoCloseable {
     settings.put("supervised.cluster.name", folder.getFileName().toString());
     settings.put("supervised.transport.port", String.valueOf(options.port()));
     settings.put("supervised.node.start-timeout", TIMEOUT.toString());
-    settings.put("supervised.store.on-failure", "refuse");
     // Keys and reliable messages must not depend on the bean's durability.
     settings.put(
         "supervised.bean.account.durability", options.reliable() ? "handoff" : "each-call");

@@ -94,9 +94,6 @@ final class UnitCluster implements AutoCloseable {
     settings.put("supervised.node.start-timeout", "5m");
     settings.put("supervised.segments", "16");
     settings.put("supervised.call.deadline", "5s");
-    if (mode != Mode.MEMORY) {
-      settings.put("supervised.store.on-failure", "refuse");
-    }
     if (database != null) {
       settings.put(AppNode.JDBC_URL, database.url());
       settings.put(AppNode.GRID_RETENTION, "PT1S");

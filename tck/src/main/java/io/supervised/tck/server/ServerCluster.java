@@ -1,6 +1,7 @@
 package io.supervised.tck.server;
 
 import io.supervised.faults.Folders;
+import io.supervised.launcher.TestStores;
 import io.supervised.launcher.TimeFactor;
 import io.supervised.tck.TckCluster;
 import io.supervised.tck.server.kind.Servers;
@@ -105,7 +106,7 @@ public final class ServerCluster implements TckCluster {
         java,
         archives,
         serverWide,
-        properties);
+        TestStores.memoryUnlessChosen(properties));
     try {
       ServerNode node = new ServerNode(plan, kind.prepare(plan), folder.resolve(name + ".log"));
       nodes.add(node);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A {@link BuildNode} in a process of its own. */
 final class BuildProcess implements AutoCloseable {
@@ -38,6 +39,11 @@ final class BuildProcess implements AutoCloseable {
             "-Dsupervised.node.start-timeout=" + TestTimeouts.START,
             "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
             List.of(options))
+        .options(
+            Stream.of(options)
+                    .anyMatch(option -> option.matches("-Dsupervised.(store\\.|data-source).*"))
+                ? List.of()
+                : List.of("-Dsupervised.store.type=memory"))
         .classPath(classPath)
         .answering()
         .log(site.logs().resolve(node + ".log"))

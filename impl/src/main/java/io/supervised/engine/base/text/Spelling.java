@@ -25,7 +25,7 @@ public final class Spelling {
   }
 
   /** The insertions, deletions, replacements and swaps of neighbours that turn one text into the other. */
-  private static int distance(String one, String other) {
+  public static int distance(String one, String other) {
     int[][] edits = new int[one.length() + 1][other.length() + 1];
     for (int line = 0; line <= one.length(); line++) {
       for (int column = 0; column <= other.length(); column++) {

@@ -641,7 +641,7 @@ public final class CallCommit {
     state.markStale();
     boolean saved;
     if (mode.atomic() || isDurable()) {
-      saved = checkpointOrUndo(state);
+      saved = checkpointOrUndo(state, reversible);
     } else if (state.rules().hasCheckpoints() || child.ending().isStopping()) {
       // An unsaved state stays in the instance for as long as that runs.
       saved = checkpointOrRefuse(state, reversible)
@@ -676,11 +676,13 @@ public final class CallCommit {
     }
   }
 
-  private boolean checkpointOrUndo(StateKeeper state) {
+  private boolean checkpointOrUndo(StateKeeper state, boolean reversible) {
     try {
       return state.takeCheckpoint();
     } catch (Exception | Error failed) {
-      if (mode.atomic() || receipt != null) {
+      if (mode.atomic()
+          || receipt != null
+          || (reversible && StateKeeper.isUnsupportedValue(failed))) {
         undo(state);
         throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
       }

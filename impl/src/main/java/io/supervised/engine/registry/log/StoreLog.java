@@ -21,8 +21,9 @@ public interface StoreLog extends BasicLogger {
 
   @Message(
       id = 420,
-      value = "supervised.store.path is %s, which cannot be used: %s. Specify a directory that this"
-          + " process can write to and that has no journals of other system users")
+      value =
+          "The store's directory %s cannot be used: %s. Make it writable, or set supervised.store.path to a directory"
+              + " that this process can write to and that has no journals of other system users")
   StartupException unusable(Path directory, String reason, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)

@@ -177,13 +177,13 @@ class StateHandoffTest {
   }
 
   @Test
-  void an_unserializable_state_makes_the_outcome_of_the_call_unknown() {
+  void a_call_that_leaves_an_unserializable_state_is_rolled_back() {
     ClusterSupervisor a = nodes.start("a", counters(Durability.EACH_CALL));
     Child<Counter> one = a.startChild(spec("one"));
     one.run(counter -> counter.add(5));
     assertThatThrownBy(() -> one.run(Counter::spoil))
-        .isInstanceOf(OutcomeUnknownException.class)
-        .hasMessageContaining("SUPV00167")
+        .isNotInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("SUPV01605")
         .hasMessageContaining("java.lang.Object");
     assertThat(one.within(SOON).call(Counter::value)).isEqualTo(5);
   }
