@@ -166,6 +166,9 @@ public final class SupervisedRuntime {
     }
     config.checkUnknownKeys();
     configuration = config.withSettings(configuration);
+    if (config.value("supervised.cluster.name").isPresent()) {
+      configuration = configuration.in(configuration.cluster().withChosenName());
+    }
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
     problems.addAll(adapterProblems);

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Settings for finding and joining a cluster.
  *
  * @param name of the cluster; nodes with another cluster name are ignored
+ * @param nameChosen whether the application has set the name, and so accepts whatever runs or is stored under it
  * @param discovery finds the addresses of its nodes
  * @param segments how many segments names hash to
  * @param distributed whether the registry is partitioned, instead of replicated to all nodes
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterOptions(
     String name,
+    boolean nameChosen,
     Discovery discovery,
     int segments,
     boolean distributed,
@@ -35,11 +37,15 @@ public record ClusterOptions(
     ReplicaOptions replicas,
     Supplier<Optional<String>> application) {
 
+  /** The name of a cluster that sets none. */
+  public static final String DEFAULT_NAME = "supervised";
+
   /** Options of a node with a data grid of its own. */
   public ClusterOptions(
       String name, Discovery discovery, int segments, boolean distributed, Duration startTimeout) {
     this(
         name,
+        !name.equals(DEFAULT_NAME),
         discovery,
         segments,
         distributed,
@@ -70,6 +76,7 @@ public record ClusterOptions(
       Supplier<? extends @Nullable Object> grid, Optional<Credentials> tls, Optional<Store> data) {
     return new ClusterOptions(
         name,
+        nameChosen,
         discovery,
         segments,
         distributed,
@@ -85,6 +92,7 @@ public record ClusterOptions(
   public ClusterOptions partitioned(ReplicaOptions copies) {
     return new ClusterOptions(
         name,
+        nameChosen,
         discovery,
         segments,
         true,
@@ -100,6 +108,7 @@ public record ClusterOptions(
   public ClusterOptions withApplication(Supplier<Optional<String>> lookup) {
     return new ClusterOptions(
         name,
+        nameChosen,
         discovery,
         segments,
         distributed,
@@ -109,6 +118,22 @@ public record ClusterOptions(
         store,
         replicas,
         lookup);
+  }
+
+  /** These options for an application that has set the name, even if to the default. */
+  public ClusterOptions withChosenName() {
+    return new ClusterOptions(
+        name,
+        true,
+        discovery,
+        segments,
+        distributed,
+        startTimeout,
+        dataGrid,
+        credentials,
+        store,
+        replicas,
+        application);
   }
 
   /** Describes for the log which peers are trusted. */

@@ -7,8 +7,10 @@ import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.DatabaseProof;
 import io.supervised.engine.cluster.arbiter.NodeRegistration;
+import io.supervised.engine.cluster.arbiter.StorePresence;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.Inquiry;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.peer.PeerEvents;
 import io.supervised.engine.cluster.peer.PeerLog;
@@ -26,10 +28,12 @@ import io.supervised.engine.core.message.Input.Received;
 import io.supervised.engine.core.message.Input.Refused;
 import io.supervised.engine.core.message.Message;
 import io.supervised.engine.core.message.Time;
+import io.supervised.engine.node.application.ApplicationCheck;
 import io.supervised.engine.node.event.DepartureTracker;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.registry.store.Store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +46,7 @@ import java.util.function.Supplier;
  * @param self the member record that this node announces
  * @param departures the network's evidence of how other nodes depart
  * @param registration present with database discovery
+ * @param presence present with a database store
  */
 record Connections(
     NodePorts ports,
@@ -50,7 +55,9 @@ record Connections(
     Member self,
     DepartureTracker departures,
     Optional<NodeRegistration> registration,
-    DatabaseProof proof) {
+    DatabaseProof proof,
+    ApplicationCheck applications,
+    Optional<StorePresence> presence) {
 
   /** Opens all connections; if it throws, nothing is left open. */
   static Connections open(NodePlan plan, EventLoop loop, Supplier<Time> clock) {
@@ -106,9 +113,23 @@ record Connections(
       PeerLog.LOG.unlisted(ports);
     }
     DepartureTracker departures = new DepartureTracker();
-    PeerNetwork network = listen(peers, ports, id, new PeerEventAdapter(loop, cluster, departures));
+    ApplicationCheck applications = new ApplicationCheck(configuration);
+    PeerNetwork network =
+        listen(peers, ports, id, new PeerEventAdapter(loop, cluster, departures, applications));
     DatabaseProof proof = new DatabaseProof(name, databases, network, peers.lease());
-    network.answerInquiries(proof);
+    network.answerInquiries((requester, question) -> question.containsKey(Inquiry.GREETING)
+        ? applications.answer()
+        : proof.answer(requester, question));
+    Optional<StorePresence> presence = options
+        .store()
+        .flatMap(Store::users)
+        .map(table -> new StorePresence(
+            table,
+            options.name(),
+            options.discovery(),
+            network,
+            loop::state,
+            peers.threadPrefix() + "presence"));
     Optional<NodeRegistration> registration =
         options.discovery() instanceof DatabaseDiscovery database
             ? Optional.of(
@@ -130,7 +151,8 @@ record Connections(
           cluster.gridAddress(),
           ProtocolSetup.settings(configuration, cluster.registry()),
           ProtocolSetup.labels(plan));
-      return new Connections(ports, network, cluster, self, departures, registration, proof);
+      return new Connections(
+          ports, network, cluster, self, departures, registration, proof, applications, presence);
     };
   }
 
@@ -160,7 +182,8 @@ record Connections(
   }
 
   /** Converts network events into inputs of the core, and notifies the data grid of reachable nodes. */
-  private record PeerEventAdapter(EventLoop loop, Cluster cluster, DepartureTracker departures)
+  private record PeerEventAdapter(
+      EventLoop loop, Cluster cluster, DepartureTracker departures, ApplicationCheck applications)
       implements PeerEvents {
 
     @Override
@@ -194,6 +217,7 @@ record Connections(
     @Override
     public void received(NodeId from, Message message) {
       departures.known().heard(from, message);
+      applications.onMessage(message);
       if (!(message instanceof Message.Removed)) {
         loop.post(new Received(from, message));
       }

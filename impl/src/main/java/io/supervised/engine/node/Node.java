@@ -252,6 +252,10 @@ public final class Node {
     parts.tieBreaker.startChecks();
     progress.begin("waiting to become a member");
     joining.await(parts.members.effects.membership().joined);
+    parts
+        .connections
+        .applications()
+        .afterJoin(parts.loop.state().self(), parts.loop.state().members());
     progress.begin("checking that the members share its databases and its data grid");
     joining.proveDatabasesToMembers(parts.connections.proof());
     joining.awaitMembersInGrid();

@@ -26,6 +26,7 @@ import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.EntryLookup;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.util.Optional;
@@ -63,13 +64,32 @@ record RegistryStartup(
     AtomicReference<@Nullable ImportTarget> map = new AtomicReference<>();
     trackReplicas(() -> requireNonNull(map.get(), "not open"));
     Optional<Store> store = configuration.cluster().store();
-    return store.isEmpty() ? Optional.empty() : load(store.get(), map::set);
+    if (store.isPresent()) {
+      return load(store.get(), map::set);
+    }
+    admit(key -> null);
+    return Optional.empty();
+  }
+
+  private void admit(EntryLookup stored) throws InterruptedException {
+    progress.begin("checking that no other application or cluster uses its name");
+    connections
+        .applications()
+        .beforeJoin(connections.self(), stored, connections.network(), connections.cluster()::size);
+    if (connections.presence().isPresent()) {
+      connections.presence().get().enter(configuration.cluster().startTimeout());
+    }
+    configuration.cluster().store().ifPresent(this::reportLoading);
+  }
+
+  private void reportLoading(Store store) {
+    progress.begin("loading its store, and has read %d entries", store::progress);
   }
 
   private Optional<RestartMarks> load(Store store, Consumer<ImportTarget> started)
       throws InterruptedException {
     Cluster cluster = connections.cluster();
-    progress.begin("loading its store, and has read %d entries", store::progress);
+    reportLoading(store);
     Restored restored = new StoreRecovery(
             store,
             nodeName,
@@ -79,7 +99,7 @@ record RegistryStartup(
             cluster.importTurns(),
             cluster::size,
             cluster.replicas().map(ReplicaManager::journal))
-        .restore(() -> {
+        .restore(this::admit, () -> {
           ImportTarget data = start(started);
           if (!store.isShared()) {
             PurgedStateSweep sweep =

@@ -47,7 +47,9 @@ record RolloutWiring(
     RolloutEnd end = new RolloutEnd(loop::state, configuration.placement(), own, host, internal);
     lifecycle.everyBlocking(
         RolloutEnd.INTERVAL, () -> end.check(segments.inventory()::childrenInGroups));
-    MemberComparison members = compareApplications();
+    recordApplication();
+    MemberComparison members = new MemberComparison();
+    lifecycle.onJoin(() -> members.check(loop.state()));
     StrayChildMover strays = new StrayChildMover(own, loop::state, declared);
     lifecycle.everyBlockingWhile(strays::beansDiffer, StrayChildMover.INTERVAL, () -> {
       members.check(loop.state());
@@ -69,20 +71,15 @@ record RolloutWiring(
     lifecycle.reports(unclaimed::problems);
   }
 
-  private MemberComparison compareApplications() {
-    // A list of eligible nodes implies clients, which may be other applications.
-    boolean deliberate = !configuration.hasDefaultClusterName()
-        || !configuration.placement().eligible().isEmpty();
-    MemberComparison members = new MemberComparison(configuration.cluster().name(), deliberate);
-    lifecycle.onJoin(() -> members.check(loop.state()));
-    lifecycle.reports(members::problems);
-    if (!deliberate && configuration.cluster().store().isPresent()) {
+  /** Only a node with the default name reads the marker, and with a list of eligible nodes this one may be a client. */
+  private void recordApplication() {
+    if (configuration.hasDefaultClusterName()
+        && configuration.placement().eligible().isEmpty()
+        && configuration.cluster().store().isPresent()) {
       ApplicationMarker marker = new ApplicationMarker(lookup.registry());
-      Runnable check = () -> marker.check(loop.state());
-      lifecycle.onJoin(check);
-      lifecycle.everyBlocking(ApplicationMarker.INTERVAL, check);
-      lifecycle.reportsOne(marker::problem);
+      Runnable update = () -> marker.update(loop.state());
+      lifecycle.onJoin(update);
+      lifecycle.everyBlocking(ApplicationMarker.INTERVAL, update);
     }
-    return members;
   }
 }

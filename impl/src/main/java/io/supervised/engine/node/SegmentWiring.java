@@ -161,6 +161,9 @@ public final class SegmentWiring {
     node.configuration.cluster().store().ifPresent(store -> {
       node.lifecycle.reports(store::problems);
       node.lifecycle.onStop(Stage.CONNECTIONS, store::close);
+      node.connections
+          .presence()
+          .ifPresent(presence -> node.lifecycle.onStop(Stage.CONNECTIONS, presence::close));
     });
     node.lifecycle.reports(() ->
         node.connections.cluster().replicas().map(ReplicaManager::problems).orElse(List.of()));

@@ -6,6 +6,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
+import io.supervised.StartupException;
 import io.supervised.engine.base.failure.FailureReason;
 import io.supervised.engine.base.text.DurationText;
 import io.supervised.engine.base.text.Escapes;
@@ -172,20 +173,29 @@ public interface OperationLog extends BasicLogger {
   @Message(
       id = 71,
       value =
-          "Nodes %s of cluster '%s' probably run a different application from node '%s': %s. Members share all"
-              + " children with equal names, and their state. Set a different supervised.cluster.name for each application,"
-              + " and keep the present one for the owner of the data, because a new name starts empty. If these are"
-              + " releases of one application, list renamed beans and moved classes in @FormerNames")
-  String otherApplication(Collection<String> nodes, String cluster, String self, String reason);
+          "This node is refused, because the node at %s seems to run another application: %s. They would share"
+              + " all children with equal names, and their state. Give this application a supervised.cluster.name of its"
+              + " own, under which it starts empty. If it is a new release of the running one, list renamed beans and moved"
+              + " classes in @FormerNames, or set supervised.cluster.name=supervised")
+  StartupException otherApplication(Object address, String reason);
 
   @Message(
       id = 74,
       value =
-          "A different application has probably used this node's store: %s. Both read and overwrite the state of"
-              + " children with equal names. Set a different supervised.cluster.name for each application, and keep the"
-              + " present one for the owner of the data, because a new name starts empty. If that was an earlier release of"
-              + " this application, keep the cluster name; the next start does not report it again")
-  String storeOfOtherApplication(String reason);
+          "This node is refused, because the data in the %1$s seems to belong to another application: %2$s. If so, give"
+              + " this application a supervised.cluster.name of its own, under which it starts empty. If the data is that of"
+              + " an earlier release, list renamed beans and moved classes in @FormerNames, or set"
+              + " supervised.cluster.name=supervised. If no application needs the data, stop all nodes and delete the %1$s")
+  StartupException storeOfOtherApplication(String store, String reason);
+
+  @Message(
+      id = 75,
+      value =
+          "This node is refused, because the node of an earlier release at %s has not told within %s which application it"
+              + " runs. Start this node again once that one has started, or set supervised.cluster.name=supervised if both"
+              + " run the same application")
+  StartupException unknownApplication(
+      Object address, @FormatWith(DurationText.class) Duration timeout);
 
   @Message(id = Message.NONE, value = "bean '%s' has the class %s there, and %s here")
   String otherClass(String bean, Collection<String> there, Collection<String> here);

@@ -69,6 +69,15 @@ public interface DatabaseLog extends BasicLogger {
   String pgBouncerAdvice();
 
   @Message(
+      id = 4511,
+      value =
+          "This node is refused, because a cluster named '%s' is running on its store's database, and this node finds none of its"
+              + " nodes at %s. Two clusters would overwrite each other's data. To join that cluster from another machine, give all"
+              + " nodes supervised.data-source or the same supervised.transport.hosts, and check the network between them. To run"
+              + " beside it, set another supervised.cluster.name, under which this node starts empty")
+  StartupException secondCluster(String cluster, String discovery);
+
+  @Message(
       id = 7111,
       value =
           "These tables have no primary key: %s. A restore under running nodes causes this. Without the key, rows"

@@ -144,7 +144,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
   }
 
   private List<Inquiry.Reply> askForSoleCopy(List<Address> addresses) throws InterruptedException {
-    return ProofRound.inquire(addresses, () -> Map.of(SOLE_COPY, ""), network, threads);
+    return network.inquire(addresses, () -> Map.of(SOLE_COPY, ""));
   }
 
   /** A slow tie-breaker must not delay a start for long. */
@@ -204,7 +204,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
 
   private ProofRound ask(Collection<Address> addresses) throws InterruptedException {
     ProofRound round = new ProofRound(databases, this::limit);
-    round.ask(addresses, network, threads);
+    round.ask(addresses, network);
     settled.addAll(round.settled());
     return round;
   }

@@ -8,7 +8,6 @@ import io.supervised.engine.base.database.DatabaseLog;
 import io.supervised.engine.base.database.DatabaseRole;
 import io.supervised.engine.base.database.SharedDatabase;
 import io.supervised.engine.base.database.SqlErrors;
-import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.peer.Inquiry.Reply;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.peer.PeerNetwork;
@@ -22,13 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -62,34 +56,12 @@ final class ProofRound {
     this.limit = limit;
   }
 
-  void ask(Collection<Address> addresses, PeerNetwork network, ExecutorService threads)
-      throws InterruptedException {
+  void ask(Collection<Address> addresses, PeerNetwork network) throws InterruptedException {
     try {
-      replies.addAll(inquire(addresses, this::writeMarks, network, threads));
+      replies.addAll(network.inquire(addresses, this::writeMarks));
     } finally {
       databases.forEach(this::removeMark);
     }
-  }
-
-  /** Asks all addresses at once, and returns their replies in the same order. */
-  static List<Reply> inquire(
-      Collection<Address> addresses,
-      Supplier<Map<String, String>> question,
-      PeerNetwork network,
-      ExecutorService threads)
-      throws InterruptedException {
-    List<Callable<Reply>> inquiries = addresses.stream()
-        .<Callable<Reply>>map(address -> () -> network.inquire(address, question))
-        .toList();
-    List<Reply> replies = new ArrayList<>();
-    try {
-      for (Future<Reply> reply : threads.invokeAll(inquiries)) {
-        replies.add(Waits.get(reply));
-      }
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException(failed.getCause());
-    }
-    return replies;
   }
 
   /** The first node that responds causes the writes, so a node that is alone makes none. */

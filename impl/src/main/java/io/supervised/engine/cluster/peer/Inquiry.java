@@ -25,6 +25,9 @@ public final class Inquiry {
 
   static final int WIRE = -1;
 
+  /** The key of the question who a node is. Its answer has the key too. */
+  public static final String GREETING = "greeting";
+
   /** Each end may wait for several databases. */
   private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -43,7 +46,13 @@ public final class Inquiry {
    * @param silent whether a node may be there although none has responded
    */
   public record Reply(
-      Address address, @Nullable NodeId node, Map<String, String> answer, boolean silent) {}
+      Address address, @Nullable NodeId node, Map<String, String> answer, boolean silent) {
+
+    /** Whether a node has responded to a {@link #GREETING} without understanding it. */
+    public boolean isOfEarlierRelease() {
+      return node != null && !answer.containsKey(GREETING);
+    }
+  }
 
   /** Calls {@code question} only if a node is there that can answer it. */
   static Reply ask(

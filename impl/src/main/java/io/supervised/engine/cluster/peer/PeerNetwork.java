@@ -2,6 +2,7 @@ package io.supervised.engine.cluster.peer;
 
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.ThreadPools;
+import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.NodeId;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -25,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +132,37 @@ public final class PeerNetwork implements AutoCloseable {
   /** Asks the node at an address, and waits for its answer. Works before {@link #open}. */
   public Inquiry.Reply inquire(Address address, Supplier<Map<String, String>> question) {
     return Inquiry.ask(address, hello(), options, question);
+  }
+
+  /** Asks all addresses at once, and returns their replies in the same order. */
+  public List<Inquiry.Reply> inquire(
+      Collection<Address> addresses, Supplier<Map<String, String>> question)
+      throws InterruptedException {
+    return atEach(addresses, address -> inquire(address, question));
+  }
+
+  /** Asks each of the {@link #others} who is there. */
+  public List<Inquiry.Reply> greet() throws InterruptedException {
+    return inquire(others(), () -> Map.of(Inquiry.GREETING, ""));
+  }
+
+  private <V> List<V> atEach(Collection<Address> addresses, Function<Address, V> action)
+      throws InterruptedException {
+    List<Callable<V>> tasks = addresses.stream()
+        .<Callable<V>>map(address -> () -> action.apply(address))
+        .toList();
+    List<V> results = new ArrayList<>();
+    ExecutorService asking = Executors.newCachedThreadPool(threads("ask-"));
+    try {
+      for (Future<V> result : asking.invokeAll(tasks)) {
+        results.add(Waits.get(result));
+      }
+    } catch (ExecutionException failed) {
+      throw new IllegalStateException(failed.getCause());
+    } finally {
+      asking.shutdownNow();
+    }
+    return results;
   }
 
   /** The addresses at which other nodes may be. */
@@ -298,6 +333,10 @@ public final class PeerNetwork implements AutoCloseable {
   /** Drops all further messages in both directions, although connections stay open and new ones are made. */
   public void silence(boolean on) {
     silent = on;
+  }
+
+  public boolean isClosed() {
+    return closed;
   }
 
   /** Ends all connections, and the life socket last. */

@@ -8,6 +8,7 @@ import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.engine.registry.store.backend.Origin;
 import io.supervised.engine.registry.store.backend.StoreLocation;
+import io.supervised.engine.registry.store.backend.TableUsers;
 import io.supervised.engine.registry.store.backend.TransactionalRows;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +46,17 @@ public final class DatabaseLocation implements StoreLocation {
   public Optional<TransactionalRows> transactionalRows(FailurePolicy policy) {
     TransactionRunner own = new TransactionRunner(dataSource, EntryTable.DEFINITION);
     return Optional.of(new TableRows(dataSource, table, own, policy.hardLimit()));
+  }
+
+  @Override
+  public Optional<TableUsers> users() {
+    return Optional.of(
+        new UsageRows(table, new TransactionRunner(dataSource, EntryTable.DEFINITION)));
+  }
+
+  @Override
+  public String toString() {
+    return "table supervised_entry";
   }
 
   @Override

@@ -67,11 +67,11 @@ public record ApplicationIdentity(Set<String> labels) {
   /**
    * Returns why the other is probably neither a release nor a part of this application.
    *
-   * @param deliberate whether the cluster is configured, so that it may consist of different services
+   * @param services whether the cluster may consist of different services
    */
-  Optional<String> conflictWith(ApplicationIdentity other, boolean deliberate) {
+  Optional<String> conflictWith(ApplicationIdentity other, boolean services) {
     Optional<String> clash = classConflictWith(other);
-    if (clash.isPresent() || deliberate) {
+    if (clash.isPresent() || services) {
       return clash;
     }
     Set<String> ours = ownBeansBeside(other);
@@ -85,6 +85,23 @@ public record ApplicationIdentity(Set<String> labels) {
     return name()
         .flatMap(
             here -> other.name().map(there -> OperationLog.LOG.otherApplicationName(there, here)));
+  }
+
+  /** Whether both have beans of their own, and these have the same names and classes. */
+  boolean hasSameBeansAs(ApplicationIdentity other) {
+    Set<String> own = ownBeans();
+    return !own.isEmpty()
+        && own.equals(other.ownBeans())
+        && own.stream().allMatch(bean -> classesOf(bean).equals(other.classesOf(bean)));
+  }
+
+  /** The labels, one per line. */
+  String text() {
+    return String.join("\n", new TreeSet<>(labels));
+  }
+
+  static ApplicationIdentity parse(String text) {
+    return new ApplicationIdentity(text.lines().collect(Collectors.toSet()));
   }
 
   /** An equal name alone does not show that a class has only moved, because many applications are named ROOT. */

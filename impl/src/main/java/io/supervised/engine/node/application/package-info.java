@@ -1,4 +1,4 @@
-/** Detects that two applications share a cluster or a store by mistake. */
+/** Keeps two applications from sharing a cluster or a store by mistake. */
 @NullMarked
 package io.supervised.engine.node.application;
 

@@ -51,7 +51,7 @@ public record Configuration(
   public static Configuration defaults() {
     LocalDiscovery local = new LocalDiscovery(DEFAULT_PORT, DEFAULT_RANGE);
     ClusterOptions cluster =
-        new ClusterOptions("supervised", local, 256, false, Duration.ofSeconds(30));
+        new ClusterOptions(ClusterOptions.DEFAULT_NAME, local, 256, false, Duration.ofSeconds(30));
     return new Configuration(
         cluster,
         OwnershipOptions.defaults(),
@@ -67,7 +67,7 @@ public record Configuration(
   }
 
   public boolean hasDefaultClusterName() {
-    return cluster.name().equals(defaults().cluster().name());
+    return cluster.name().equals(ClusterOptions.DEFAULT_NAME);
   }
 
   /** These settings for a node of the given name. */

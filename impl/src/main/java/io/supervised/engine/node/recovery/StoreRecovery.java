@@ -10,7 +10,9 @@ import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaJournal;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.EntryLookup;
 import io.supervised.engine.registry.store.backend.LocalEntries;
+import io.supervised.engine.registry.store.backend.TableUsers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,16 +48,28 @@ public record StoreRecovery(
   public record Restored(
       long lastRound, Map<String, byte[]> discarded, Optional<RestartMarks> marks) {}
 
+  /** Decides whether the node may use its store, before the store is changed or an entry is imported. */
+  public interface Admission {
+
+    /** Throws to refuse the node. */
+    void check(EntryLookup stored) throws InterruptedException;
+  }
+
   /**
    * Opens the store, imports its entries into the data grid, and starts persisting the grid's entries.
    *
    * @param data opens the data grid
    */
-  public Restored restore(Supplier<ImportTarget> data) throws InterruptedException {
+  public Restored restore(Admission admission, Supplier<ImportTarget> data)
+      throws InterruptedException {
     StoreImport stored = new StoreImport(node, timeout, turns, connectedNodes);
+    Optional<TableUsers> table = store.users();
+    if (table.isPresent()) {
+      admission.check(table.get()::entry);
+    }
     store.open(node, segmentOfKey);
     if (!store.isShared()) {
-      return fromDirectory(stored, data);
+      return fromDirectory(stored, admission, data);
     }
     Restored restored = fromDatabase(stored, data);
     turns.end(true, restored.lastRound());
@@ -80,7 +94,8 @@ public record StoreRecovery(
     return new Restored(lastRound.get(), discarded, Optional.empty());
   }
 
-  private Restored fromDirectory(StoreImport stored, Supplier<ImportTarget> data)
+  private Restored fromDirectory(
+      StoreImport stored, Admission admission, Supplier<ImportTarget> data)
       throws InterruptedException {
     AtomicLong lastRound = new AtomicLong();
     Set<String> replicaKeys = new HashSet<>();
@@ -92,6 +107,7 @@ public record StoreRecovery(
         replicaKeys.add(key);
       }
     });
+    admission.check(entries::get);
     Map<String, byte[]> replicaStates = new HashMap<>();
     replicaKeys.forEach(key -> replicaStates.put(key, entries.remove(key)));
     replicas.ifPresent(journal -> journal.restore(replicaStates, entries));

@@ -23,6 +23,7 @@ import io.supervised.engine.registry.store.backend.RowLoss;
 import io.supervised.engine.registry.store.backend.SharedTable;
 import io.supervised.engine.registry.store.backend.StoreBackend;
 import io.supervised.engine.registry.store.backend.StoreLocation;
+import io.supervised.engine.registry.store.backend.TableUsers;
 import io.supervised.engine.registry.store.backend.TransactionalRows;
 import io.supervised.engine.registry.store.journal.FileOperations;
 import io.supervised.engine.registry.store.journal.JournalDirectory;
@@ -336,6 +337,18 @@ public final class Store {
   /** The database that all members must share; empty for a directory. */
   public Optional<SharedDatabase> database() {
     return location.database(policy);
+  }
+
+  /** Tells who uses a database store, even before {@link #open}; empty for a directory. */
+  public Optional<TableUsers> users() {
+    return location.users();
+  }
+
+  /** The location, for messages. */
+  @Override
+  public String toString() {
+    StoreLocation.Opened open = opened;
+    return String.valueOf(open == null ? location : open.backend());
   }
 
   /** Direct access to the rows of a database store; empty for a directory. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.example.locks.FencedLock;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,28 @@ class ApplicationIdentityTest {
 
     assertThat(conflict(old, app("shop", Cart.class), false)).isEmpty();
     assertThat(conflict(old, app("crm", Lead.class, FencedLock.class), false)).contains("[lead]");
+  }
+
+  @Test
+  void only_equal_beans_of_its_own_show_that_an_application_was_renamed() {
+    ApplicationIdentity shop = app("shop", Shop.Customer.class, FencedLock.class);
+    assertThat(shop.hasSameBeansAs(app("ROOT", Shop.Customer.class))).isTrue();
+    assertThat(shop.hasSameBeansAs(app("ROOT", Crm.Customer.class))).isFalse();
+    assertThat(shop.hasSameBeansAs(app("ROOT", Shop.Customer.class, Cart.class)))
+        .isFalse();
+    assertThat(app("shop", FencedLock.class).hasSameBeansAs(app("crm", FencedLock.class)))
+        .isFalse();
+  }
+
+  @Test
+  void an_introduction_carries_more_labels_than_one_text_of_an_inquiry() {
+    Introduction sent = new Introduction(
+        new ApplicationIdentity(BeanLabels.of(
+            IntStream.range(0, 5_000).mapToObj(number -> "bean" + number).toList())),
+        true);
+    assertThat(sent.toAnswer().values()).allMatch(text -> text.length() <= 65_535 / 3);
+    assertThat(Introduction.in(sent.toAnswer())).contains(sent);
+    assertThat(Introduction.in(Introduction.NONE)).isEmpty();
   }
 
   @Test

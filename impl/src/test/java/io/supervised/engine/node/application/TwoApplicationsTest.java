@@ -1,29 +1,32 @@
 package io.supervised.engine.node.application;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Durability;
+import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.DeliveryControl;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.jdbc.table.DatabaseStore;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.problem.Problem;
-import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.placement.PlacementOptions;
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestTimeouts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proves:two-applications")
 class TwoApplicationsTest {
 
-  private final LogCapture log = new LogCapture();
   private final TestNodes nodes = new TestNodes("applications-" + UUID.randomUUID());
   private final ClusterOptions unnamed = new ClusterOptions(
       Configuration.defaults().cluster().name(),
@@ -42,81 +44,124 @@ class TwoApplicationsTest {
       false,
       TestTimeouts.START);
 
+  private final SupervisedBean counter = StoredCounter.bean(Durability.EACH_CALL);
+  private final SupervisedBean lead =
+      SupervisedBean.of("lead", Lead.class, InstanceFactory.of(Lead::new));
+
+  @TempDir
+  private Path folder;
+
+  static class Lead {}
+
   @AfterEach
   void stop() {
     nodes.close();
-    log.close();
   }
 
   @Test
-  void both_members_report_the_other_application_until_it_leaves() {
-    ClusterSupervisor shop = start("shop", unnamed);
-    ClusterSupervisor crm = start("crm", unnamed);
+  void another_application_is_refused_before_it_imports_or_saves_an_entry() throws IOException {
+    ClusterOptions own = stored(folder.resolve("crm"));
+    try (ClusterSupervisor crm = start("crm", own, counter)) {
+      StoredCounter.add(crm, "c-crm", 7);
+    }
+    List<Path> journals = files(folder.resolve("crm"));
+    ClusterSupervisor shop = start("shop", unnamed, counter);
+    StoredCounter.add(shop, "c-shop", 1);
 
-    await()
-        .atMost(TestTimeouts.SOON)
-        .untilAsserted(() ->
-            assertThat(kinds(shop)).containsExactly("applications-mixed", "applications-mixed"));
-    crm.close();
+    assertThatThrownBy(() -> start("crm", own, counter))
+        .isInstanceOf(StartupException.class)
+        .hasMessageContainingAll("SUPV00071", "'shop'", "'crm'", "supervised.cluster.name");
 
-    await().atMost(TestTimeouts.SOON).until(() -> kinds(shop).isEmpty());
-    assertThat(log.with("SUPV00071")).hasSize(2).allMatch(line -> line.startsWith("WARN"));
+    assertThat(files(folder.resolve("crm"))).isEqualTo(journals);
+    assertThat(StoredCounter.add(shop, "c-crm", 0)).isZero();
+    assertThat(start("shop-2", unnamed, counter, lead).nodes())
+        .as("the next release joins")
+        .hasSize(2);
   }
 
   @Test
-  void services_of_a_named_cluster_are_not_reported() {
-    start("shop", nodes.options());
-
-    assertThat(start("crm", nodes.options()).nodes()).hasSize(2);
-    assertThat(log.with("SUPV00071")).isEmpty();
+  void of_two_applications_that_start_together_exactly_one_is_refused() {
+    List<CompletableFuture<String>> starts = Stream.of("shop", "crm")
+        .map(application -> CompletableFuture.supplyAsync(
+                () -> start(application, stored(folder), counter), task -> new Thread(task).start())
+            .handle((node, failed) -> failed == null ? "started" : failed.getMessage()))
+        .toList();
+    assertThat(starts.stream().map(CompletableFuture::join))
+        .satisfiesExactlyInAnyOrder(
+            one -> assertThat(one).isEqualTo("started"),
+            other -> assertThat(other).containsAnyOf("SUPV00071", "SUPV00074"));
   }
 
   @Test
-  void a_client_is_not_reported() {
+  void a_node_that_has_chosen_the_default_name_joins() {
+    start("shop", unnamed, counter);
+    assertThat(start("crm", unnamed.withChosenName(), lead).nodes()).hasSize(2);
+  }
+
+  @Test
+  void a_client_joins() {
     PlacementOptions placement = new PlacementOptions(Set.of(), Set.of("shop"));
-    start("shop", unnamed, placement);
-
-    assertThat(start("web", unnamed, placement).nodes()).hasSize(2);
-    assertThat(log.with("SUPV00071")).isEmpty();
+    nodes.start(configuration("shop", unnamed).with(placement), counter);
+    assertThat(
+            nodes.start(configuration("web", unnamed).with(placement), counter).nodes())
+        .hasSize(2);
   }
 
   @Test
-  void a_store_tells_the_next_application_from_the_next_release(@TempDir Path folder) {
-    assertThat(problemsOfRun("shop-1", folder)).isEmpty();
-    assertThat(problemsOfRun("shop-2", folder)).isEmpty();
-    assertThat(problemsOfRun("crm", folder)).containsExactly("store-other-application");
-    assertThat(problemsOfRun("crm", folder)).isEmpty();
-    assertThat(log.with("SUPV00074")).singleElement().asString().contains("'shop-2'", "'crm'");
+  void a_renamed_application_continues_with_its_data_and_another_one_is_refused() {
+    assertThat(increment("shop-1", stored(folder))).isEqualTo(1);
+    assertThat(increment("ROOT", stored(folder))).isEqualTo(2);
+    assertThatThrownBy(() -> start("crm", stored(folder), counter, lead))
+        .hasMessageContainingAll("SUPV00074", "'ROOT'", "'crm'");
+    assertThat(increment("ROOT", stored(folder))).isEqualTo(3);
   }
 
-  private List<String> problemsOfRun(String application, Path folder) {
-    Store store = Store.in(folder, unnamed.name(), unnamed.segments(), false, Clock.systemUTC());
-    try (ClusterSupervisor node = start(application, unnamed.with(store))) {
-      ChildRegistry registry = DeliveryControl.node(node).orElseThrow().parts().hosting.registry;
-      await()
-          .atMost(TestTimeouts.SOON)
-          .until(() -> registry
-              .readFrame(ApplicationMarker.KEY, Consistency.CACHED)
-              .filter(frame -> new String(frame, UTF_8).contains(application))
-              .isPresent());
-      return kinds(node);
+  @Test
+  void a_release_that_replaces_its_only_bean_sets_the_name_once() {
+    increment("shop", stored(folder));
+    assertThatThrownBy(() -> start("shop", stored(folder), lead))
+        .hasMessageContainingAll(
+            "SUPV00074", "@FormerNames", "supervised.cluster.name", folder.toString());
+    start("shop", stored(folder).withChosenName(), lead).close();
+    assertThat(start("shop", stored(folder), lead).nodes()).hasSize(1);
+  }
+
+  @Test
+  void a_database_refuses_another_application() {
+    JdbcDataSource database = new JdbcDataSource();
+    database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    ClusterOptions table = unnamed.with(
+        DatabaseStore.in(() -> database, unnamed.name(), unnamed.segments(), Clock.systemUTC()));
+    increment("shop", table);
+    assertThatThrownBy(() -> start("crm", table, lead))
+        .hasMessageContainingAll("SUPV00074", "supervised_entry");
+    assertThat(increment("shop", table)).isEqualTo(2);
+  }
+
+  private int increment(String application, ClusterOptions cluster) {
+    try (ClusterSupervisor node = start(application, cluster, counter)) {
+      return StoredCounter.add(node, "c-1", 1);
     }
   }
 
-  private ClusterSupervisor start(String application, ClusterOptions cluster) {
-    return start(application, cluster, PlacementOptions.defaults());
+  private ClusterOptions stored(Path directory) {
+    return unnamed.with(
+        Store.in(directory, unnamed.name(), unnamed.segments(), false, Clock.systemUTC()));
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
+    }
   }
 
   private ClusterSupervisor start(
-      String application, ClusterOptions cluster, PlacementOptions placement) {
-    return nodes.start(
-        TestNodes.configuration(cluster.withApplication(() -> Optional.of(application)))
-            .with(placement)
-            .named(application),
-        StoredCounter.bean(Durability.EACH_CALL));
+      String application, ClusterOptions cluster, SupervisedBean... beans) {
+    return nodes.start(configuration(application, cluster), beans);
   }
 
-  private static List<String> kinds(ClusterSupervisor node) {
-    return node.problems().all().stream().map(Problem::kind).toList();
+  private static Configuration configuration(String application, ClusterOptions cluster) {
+    return TestNodes.configuration(cluster.withApplication(() -> Optional.of(application)))
+        .named(application);
   }
 }

@@ -48,6 +48,11 @@ public interface StoreLocation {
     return Optional.empty();
   }
 
+  /** Empty for a directory. */
+  default Optional<TableUsers> users() {
+    return Optional.empty();
+  }
+
   /** The directory of the spill file. */
   Path scratchDirectory();
 
