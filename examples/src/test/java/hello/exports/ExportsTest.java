@@ -9,16 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.supervised.job.BatchEntity;
 import io.supervised.job.Job;
-import io.supervised.job.JobEntity;
 import io.supervised.job.JobFailure;
 import io.supervised.job.JobInfo;
 import io.supervised.job.JobStatus;
-import io.supervised.job.JobWorker;
 import io.supervised.job.Jobs;
-import io.supervised.job.LocalQueues;
-import io.supervised.job.QueueEntity;
 import io.supervised.job.WorkQueue;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
@@ -43,17 +38,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 2,
     discovery = false,
-    beans = {
-      Exports.class,
-      ExportJob.class,
-      ExportsTest.TestArchive.class,
-      Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class
-    })
+    beans = {Exports.class, ExportJob.class, ExportsTest.TestArchive.class, Jobs.class})
 class ExportsTest {
 
   private record Page(long customer, int number) {}

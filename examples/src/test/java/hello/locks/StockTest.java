@@ -9,8 +9,6 @@ import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
 import io.supervised.lock.FencedLocks;
 import io.supervised.lock.FencedSemaphores;
-import io.supervised.lock.LockChild;
-import io.supervised.lock.SemaphoreChild;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
@@ -40,9 +38,7 @@ import org.junit.jupiter.api.Test;
       StockTest.SlowWarehouse.class,
       StockTest.Database.class,
       FencedLocks.class,
-      LockChild.class,
-      FencedSemaphores.class,
-      SemaphoreChild.class
+      FencedSemaphores.class
     })
 class StockTest {
 

@@ -9,12 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import hello.shipping.Parcel.Progress;
 import hello.shipping.Parcel.Status;
 import io.supervised.Entities;
-import io.supervised.job.BatchEntity;
-import io.supervised.job.JobEntity;
-import io.supervised.job.JobWorker;
 import io.supervised.job.Jobs;
-import io.supervised.job.LocalQueues;
-import io.supervised.job.QueueEntity;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import java.io.IOException;
@@ -32,17 +27,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {
-      Parcel.class,
-      LabelJob.class,
-      Carrier.class,
-      Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class
-    })
+    beans = {Parcel.class, LabelJob.class, Carrier.class, Jobs.class})
 class ParcelTest {
 
   private final Semaphore answers = new Semaphore(0);

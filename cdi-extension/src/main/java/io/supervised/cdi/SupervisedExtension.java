@@ -7,6 +7,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.DurableEvents;
+import io.supervised.cdi.definition.MissingBeans;
 import io.supervised.cdi.definition.RestScopes;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.hazard.ApplicationCode;
@@ -28,6 +29,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
@@ -46,6 +48,7 @@ import java.util.function.Predicate;
 public class SupervisedExtension implements Extension, ApplicationEvents.Forwarder {
 
   private final ExtensionState state = new ExtensionState();
+  private final MissingBeans missingBeans = new MissingBeans();
 
   public void begin(@Observes BeforeBeanDiscovery event, BeanManager container) {
     state.begin(container, Thread.currentThread().getContextClassLoader());
@@ -80,6 +83,11 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
       TransactionalBeans.bind(event);
     }
     TrackedMethods.bind(event);
+    missingBeans.see(event.getAnnotatedType());
+  }
+
+  public void complete(@Observes AfterTypeDiscovery event, BeanManager container) {
+    missingBeans.addTo(event, container);
   }
 
   public <T> void wrap(@Observes ProcessInjectionTarget<T> event) {

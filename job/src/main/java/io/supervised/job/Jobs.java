@@ -2,6 +2,7 @@ package io.supervised.job;
 
 import io.supervised.Supervisor;
 import io.supervised.job.Protocol.Placement;
+import io.supervised.spi.RequiredBeans;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
@@ -18,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 @ApplicationScoped
+@RequiredBeans({
+  LocalQueues.class,
+  JobEntity.class,
+  BatchEntity.class,
+  QueueEntity.class,
+  JobWorker.class
+})
 public class Jobs {
 
   @Inject

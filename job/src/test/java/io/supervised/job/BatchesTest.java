@@ -16,7 +16,6 @@ import io.supervised.workflow.Signal;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
 import io.supervised.workflow.WorkflowFailure;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.WorkflowRun;
 import io.supervised.workflow.WorkflowStatus;
 import io.supervised.workflow.Workflows;
@@ -38,18 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {
-      Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
-      Workflows.class,
-      WorkflowInbox.class,
-      BatchesTest.Resize.class,
-      BatchesTest.Album.class
-    },
+    beans = {Jobs.class, Workflows.class, BatchesTest.Resize.class, BatchesTest.Album.class},
     settings = "supervised.strict=true")
 class BatchesTest {
 

@@ -34,11 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
     discovery = false,
     beans = {
       Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
       ClusterTest.Limited.class,
       ClusterTest.PerNode.class,
       ClusterTest.Tenants.class,

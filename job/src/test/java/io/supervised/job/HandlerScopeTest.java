@@ -15,16 +15,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {
-      Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
-      HandlerScopeTest.Shared.class,
-      HandlerScopeTest.OneForEach.class
-    })
+    beans = {Jobs.class, HandlerScopeTest.Shared.class, HandlerScopeTest.OneForEach.class})
 class HandlerScopeTest {
 
   @JobQueue

@@ -53,11 +53,6 @@ import org.junit.jupiter.api.Test;
     discovery = false,
     beans = {
       Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
       JobsTest.Serial.class,
       JobsTest.Brief.class,
       JobsTest.Small.class,

@@ -17,8 +17,6 @@ import io.supervised.junit.TestNode;
 import io.supervised.spi.WorkCatalog.QueueReading;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
-import io.supervised.workflow.WorkflowCatalog;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.Workflows;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,14 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
     discovery = false,
     beans = {
       Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
       Workflows.class,
-      WorkflowInbox.class,
-      WorkflowCatalog.class,
       OperatorTest.Mail.class,
       OperatorTest.Rendering.class,
       OperatorTest.Checkout.class

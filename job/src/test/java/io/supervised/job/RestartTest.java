@@ -18,15 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {
-      Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
-      RestartTest.Export.class
-    },
+    beans = {Jobs.class, RestartTest.Export.class},
     settings = {"supervised.bean.supervised-job-worker.shutdown-timeout=100ms"})
 class RestartTest {
 

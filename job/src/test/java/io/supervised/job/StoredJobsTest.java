@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     discovery = false,
     beans = {
       Jobs.class,
+      // A test may also list the internal beans, which must then be deployed only once.
       LocalQueues.class,
       JobEntity.class,
       BatchEntity.class,

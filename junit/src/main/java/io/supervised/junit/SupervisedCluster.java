@@ -55,7 +55,8 @@ public @interface SupervisedCluster {
    * Whether the container discovers beans: in archives and directories with {@code META-INF/beans.xml}, and in the main classes of a WAR
    * project with the standard directory layout. Default: true.
    *
-   * @return false to deploy only {@link #beans()}
+   * @return false to deploy only {@link #beans()}, and the {@linkplain io.supervised.spi.RequiredBeans internal beans} of the listed
+   *     beans of libraries
    */
   boolean discovery() default true;
 

@@ -3,6 +3,7 @@ package io.supervised.lock;
 import io.supervised.Supervisor;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Coordination;
+import io.supervised.spi.RequiredBeans;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 @Coordination
 @ApplicationScoped
+@RequiredBeans(LockChild.class)
 public class FencedLocks {
 
   private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);

@@ -3,6 +3,7 @@ package io.supervised.lock;
 import io.supervised.Supervisor;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Coordination;
+import io.supervised.spi.RequiredBeans;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 @Coordination
 @ApplicationScoped
+@RequiredBeans(SemaphoreChild.class)
 public class FencedSemaphores {
 
   /** The greatest number of permits of a semaphore. */

@@ -4,6 +4,7 @@ import io.supervised.Child;
 import io.supervised.Supervisor;
 import io.supervised.spi.ChildActivation;
 import io.supervised.spi.Coordination;
+import io.supervised.spi.RequiredBeans;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.function.LongSupplier;
  */
 @Coordination
 @ApplicationScoped
+@RequiredBeans(RateLimitChild.class)
 public class RateLimits {
 
   private static final long MIN_STALE_NANOS = TimeUnit.SECONDS.toNanos(1);

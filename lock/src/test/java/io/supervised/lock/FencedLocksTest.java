@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
-@SupervisedCluster(
-    discovery = false,
-    beans = {FencedLocks.class, LockChild.class})
+@SupervisedCluster(discovery = false, beans = FencedLocks.class)
 @Tag("proves:locks")
 class FencedLocksTest {
 

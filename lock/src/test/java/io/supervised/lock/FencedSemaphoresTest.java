@@ -28,10 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
-@SupervisedCluster(
-    nodes = 1,
-    discovery = false,
-    beans = {FencedSemaphores.class, SemaphoreChild.class})
+@SupervisedCluster(nodes = 1, discovery = false, beans = FencedSemaphores.class)
 @Tag("proves:locks")
 class FencedSemaphoresTest {
 

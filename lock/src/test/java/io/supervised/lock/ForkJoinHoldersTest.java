@@ -16,10 +16,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
 @Tag("gate")
-@SupervisedCluster(
-    nodes = 1,
-    discovery = false,
-    beans = {FencedLocks.class, LockChild.class})
+@SupervisedCluster(nodes = 1, discovery = false, beans = FencedLocks.class)
 class ForkJoinHoldersTest {
 
   private static final ThreadLocal<Boolean> WAITING = ThreadLocal.withInitial(() -> false);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {FencedLocks.class, LockChild.class, HoldLifecycleTest.Importer.class},
+    beans = {FencedLocks.class, HoldLifecycleTest.Importer.class},
     settings = {"supervised.defaults.restart=temporary", "supervised.defaults.max-restarts=0"})
 @Tag("proves:locks")
 class HoldLifecycleTest {

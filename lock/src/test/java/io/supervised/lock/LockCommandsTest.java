@@ -29,11 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
     discovery = false,
     beans = {
       FencedLocks.class,
-      LockChild.class,
       FencedSemaphores.class,
-      SemaphoreChild.class,
       RateLimits.class,
-      RateLimitChild.class,
       LockCommandsTest.Cart.class
     },
     settings = {

@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
     discovery = false,
     beans = {
       FencedLocks.class,
-      LockChild.class,
       FencedSemaphores.class,
-      SemaphoreChild.class,
       LostHoldsTest.Taker.class,
       LostHoldsTest.Importer.class
     })

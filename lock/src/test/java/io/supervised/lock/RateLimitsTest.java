@@ -13,10 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nodes")
-@SupervisedCluster(
-    nodes = 1,
-    discovery = false,
-    beans = {RateLimits.class, RateLimitChild.class})
+@SupervisedCluster(nodes = 1, discovery = false, beans = RateLimits.class)
 @Tag("proves:rate-limits")
 class RateLimitsTest {
 

@@ -20,13 +20,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {
-      RateLimits.class,
-      RateLimitChild.class,
-      FencedLocks.class,
-      LockChild.class,
-      RefusingCallersTest.Mailer.class
-    })
+    beans = {RateLimits.class, FencedLocks.class, RefusingCallersTest.Mailer.class})
 class RefusingCallersTest {
 
   @SupervisedEntity

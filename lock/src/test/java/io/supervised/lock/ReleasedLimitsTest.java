@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {FencedLocks.class, LockChild.class, RateLimits.class, RateLimitChild.class},
+    beans = {FencedLocks.class, RateLimits.class},
     settings = {
       "supervised.admin.port=17781",
       ReleasedBackup.TOKEN_SETTING,

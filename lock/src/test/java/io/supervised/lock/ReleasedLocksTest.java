@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {FencedLocks.class, LockChild.class, RateLimits.class, RateLimitChild.class},
+    beans = {FencedLocks.class, RateLimits.class},
     settings = {"supervised.admin.port=17780", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 @Tag("proves:locks")

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {FencedSemaphores.class, SemaphoreChild.class},
+    beans = FencedSemaphores.class,
     settings = {"supervised.admin.port=17790", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 @Tag("proves:locks")

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {RateLimits.class, RateLimitChild.class},
+    beans = RateLimits.class,
     settings = {"supervised.segments=2", "supervised.names.remember-ended=1s"})
 @Tag("proves:rate-limits")
 class UnusedLimitsTest {

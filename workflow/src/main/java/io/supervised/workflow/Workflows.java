@@ -3,6 +3,7 @@ package io.supervised.workflow;
 import io.supervised.Entities;
 import io.supervised.EntityQuery;
 import io.supervised.Supervisor;
+import io.supervised.spi.RequiredBeans;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.lang.reflect.Method;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 @ApplicationScoped
+@RequiredBeans({WorkflowInbox.class, WorkflowCatalog.class})
 public class Workflows {
 
   /** Has the same roles as every call to a run. */

@@ -49,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
     discovery = false,
     beans = {
       Workflows.class,
-      WorkflowInbox.class,
       Scripted.class,
       Stock.class,
       AccessTest.Payout.class,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SupervisedCluster(
     nodes = 1,
     discovery = false,
-    beans = {Workflows.class, WorkflowInbox.class, ReleasedCleanUpsTest.Rental.class},
+    beans = {Workflows.class, ReleasedCleanUpsTest.Rental.class},
     settings = {"supervised.admin.port=17762", ReleasedBackup.TOKEN_SETTING, "supervised.segments=4"
     })
 class ReleasedCleanUpsTest {

@@ -2,15 +2,10 @@ package io.supervised.comparison;
 
 import io.supervised.Supervisor;
 import io.supervised.comparison.row.QueuedJobs;
-import io.supervised.job.BatchEntity;
 import io.supervised.job.JobContext;
-import io.supervised.job.JobEntity;
 import io.supervised.job.JobHandler;
 import io.supervised.job.JobQueue;
-import io.supervised.job.JobWorker;
 import io.supervised.job.Jobs;
-import io.supervised.job.LocalQueues;
-import io.supervised.job.QueueEntity;
 import io.supervised.job.WorkQueue;
 import jakarta.enterprise.inject.se.SeContainer;
 import java.util.UUID;
@@ -19,15 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** One job queue with the default settings. */
 final class SupervisedJobs extends PooledContender {
 
-  private final SeContainer container = SupervisedContender.container(
-      Logged.class,
-      Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
-      SupervisedContender.Database.class);
+  private final SeContainer container =
+      SupervisedContender.container(Logged.class, Jobs.class, SupervisedContender.Database.class);
   private final WorkQueue<Long, ?> queue = container.select(Jobs.class).get().of(Logged.class);
 
   @JobQueue(perNode = QueuedJobs.WORKERS)

@@ -4,7 +4,6 @@ import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.WorkflowRun;
 import io.supervised.workflow.WorkflowStatus;
 import io.supervised.workflow.Workflows;
@@ -19,11 +18,7 @@ import java.util.stream.Stream;
 final class SupervisedWorkflows extends PooledContender {
 
   private final SeContainer container = SupervisedContender.container(
-      Chain.class,
-      Sleeper.class,
-      Workflows.class,
-      WorkflowInbox.class,
-      SupervisedContender.Database.class);
+      Chain.class, Sleeper.class, Workflows.class, SupervisedContender.Database.class);
   private final Workflows workflows = container.select(Workflows.class).get();
 
   @SupervisedEntity

@@ -14,12 +14,7 @@ import hello.shipping.Carrier;
 import hello.shipping.LabelJob;
 import hello.shipping.Parcel;
 import io.supervised.Entities;
-import io.supervised.job.BatchEntity;
-import io.supervised.job.JobEntity;
-import io.supervised.job.JobWorker;
 import io.supervised.job.Jobs;
-import io.supervised.job.LocalQueues;
-import io.supervised.job.QueueEntity;
 import io.supervised.junit.SupervisedCluster;
 import io.supervised.junit.TestCluster;
 import io.supervised.junit.TestNode;
@@ -48,11 +43,6 @@ import org.junit.jupiter.api.Test;
       Parcel.class,
       LabelJob.class,
       Jobs.class,
-      LocalQueues.class,
-      JobEntity.class,
-      BatchEntity.class,
-      QueueEntity.class,
-      JobWorker.class,
       TaskFailoverTest.HeldCarrier.class,
       Poll.class,
       Billing.class,

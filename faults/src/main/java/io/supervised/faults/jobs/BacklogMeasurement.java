@@ -6,6 +6,7 @@ import io.supervised.faults.app.AppCluster;
 import io.supervised.faults.app.AppNode;
 import io.supervised.faults.app.AppProcess;
 import io.supervised.job.JobStatus;
+import io.supervised.job.Jobs;
 import io.supervised.launcher.DatabaseProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ public final class BacklogMeasurement {
     try (DatabaseProcess database =
             DatabaseProcess.postgresql(port + 9, folder.resolve("postgresql.log"));
         AppCluster cluster = new AppCluster(
-            folder, heap, settings(database), JobBeans.with(Export.class, ExportCommands.class))) {
+            folder, heap, settings(database), Jobs.class, Export.class, ExportCommands.class)) {
       cluster.keepJvmDefaults();
       for (int node = 1; node <= NODES; node++) {
         nodes.add(cluster.start(

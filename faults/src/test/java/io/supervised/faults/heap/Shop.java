@@ -5,9 +5,7 @@ import io.supervised.faults.app.AppCluster;
 import io.supervised.faults.app.AppNode;
 import io.supervised.faults.app.AppProcess;
 import io.supervised.launcher.DatabaseProcess;
-import io.supervised.lock.RateLimitChild;
 import io.supervised.lock.RateLimits;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,9 +62,7 @@ final class Shop implements AutoCloseable {
         Probe.Bystander.class,
         ShopCommands.class,
         Workflows.class,
-        WorkflowInbox.class,
-        RateLimits.class,
-        RateLimitChild.class);
+        RateLimits.class);
     cluster.keepJvmDefaults();
   }
 

@@ -15,6 +15,7 @@ import io.supervised.faults.jobs.AttemptLog.Ending;
 import io.supervised.faults.network.Abilities;
 import io.supervised.faults.network.Link;
 import io.supervised.faults.network.Namespaces;
+import io.supervised.job.Jobs;
 import io.supervised.launcher.DatabaseProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,7 +76,10 @@ class JobsUnderFaultsTest {
             LOGS,
             256,
             settings(database),
-            JobBeans.with(Chore.class, Gate.class, ChoreCommands.class))) {
+            Jobs.class,
+            Chore.class,
+            Gate.class,
+            ChoreCommands.class)) {
       network = namespaces;
       cluster = processes;
       for (int node = 1; node <= NODES; node++) {

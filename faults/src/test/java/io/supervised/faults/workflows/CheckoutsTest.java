@@ -8,7 +8,6 @@ import io.supervised.faults.app.AppNode;
 import io.supervised.faults.app.AppProcess;
 import io.supervised.faults.workflows.Checkout.Fate;
 import io.supervised.launcher.DatabaseProcess;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,8 +48,7 @@ class CheckoutsTest {
             Checkout.class,
             Checkout.Stock.class,
             CheckoutCommands.class,
-            Workflows.class,
-            WorkflowInbox.class)) {
+            Workflows.class)) {
       for (int node = 0; node < 3; node++) {
         nodes.add(start(cluster, node, 1));
       }

@@ -9,6 +9,7 @@ import io.supervised.Supervisor;
 import io.supervised.lock.FencedLocks;
 import io.supervised.lock.Hold;
 import io.supervised.lock.LockChild;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.Extension;
@@ -32,17 +33,17 @@ import java.util.stream.IntStream;
  */
 public final class BuildNode {
 
-  /** The system property that omits the bean of locks. A library's beans count towards the release of an application. */
+  /** The system property that omits the beans of locks. A library's beans count towards the release of an application. */
   static final String WITHOUT_LOCKS = "upgrade.without-locks";
 
   private final Supervisor supervisor;
-  private final FencedLocks locks;
+  private final Instance<FencedLocks> locks;
   private final Teller teller;
   private final EntityLoad load;
   private final Map<String, Hold> holds = new HashMap<>();
   private final Map<String, CompletionStage<Integer>> expected = new HashMap<>();
 
-  private BuildNode(Supervisor supervisor, FencedLocks locks, Teller teller) {
+  private BuildNode(Supervisor supervisor, Instance<FencedLocks> locks, Teller teller) {
     this.teller = teller;
     this.locks = locks;
     this.supervisor = supervisor;
@@ -62,12 +63,11 @@ public final class BuildNode {
                 Visits.class,
                 Account.class,
                 Teller.class,
-                Database.class,
-                FencedLocks.class)
+                Database.class)
             .addBeanClasses(
                 Boolean.getBoolean(WITHOUT_LOCKS)
                     ? new Class<?>[0]
-                    : new Class<?>[] {LockChild.class})
+                    : new Class<?>[] {FencedLocks.class, LockChild.class})
             .addBeanClasses(
                 Boolean.getBoolean(StartObserver.ENABLED)
                     ? new Class<?>[] {StartObserver.class}
@@ -77,7 +77,7 @@ public final class BuildNode {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       BuildNode node = new BuildNode(
           container.select(Supervisor.class).get(),
-          container.select(FencedLocks.class).get(),
+          container.select(FencedLocks.class),
           container.select(Teller.class).get());
       System.out.println("ready");
       for (String order = orders.readLine(); order != null; order = orders.readLine()) {
@@ -207,7 +207,7 @@ public final class BuildNode {
 
   /** Answers with the fence, or with "held". */
   private String lock(String name) throws InterruptedException {
-    Optional<Hold> hold = locks.tryLock(name, Duration.ZERO);
+    Optional<Hold> hold = locks.get().tryLock(name, Duration.ZERO);
     hold.ifPresent(acquired -> holds.put(name, acquired));
     return hold.map(acquired -> Long.toString(acquired.fence())).orElse("held");
   }

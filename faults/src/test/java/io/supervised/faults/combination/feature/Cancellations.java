@@ -12,7 +12,6 @@ import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.WorkflowRun;
 import io.supervised.workflow.WorkflowStatus;
 import io.supervised.workflow.Workflows;
@@ -82,7 +81,7 @@ public final class Cancellations implements Feature {
 
   @Override
   public List<Class<?>> beans() {
-    return List.of(Journey.class, Itinerary.class, Workflows.class, WorkflowInbox.class);
+    return List.of(Journey.class, Itinerary.class, Workflows.class);
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.lock.FencedLocks;
 import io.supervised.lock.Hold;
-import io.supervised.lock.LockChild;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
@@ -18,7 +17,7 @@ public final class Locks implements Feature {
 
   @Override
   public List<Class<?>> beans() {
-    return List.of(FencedLocks.class, LockChild.class);
+    return List.of(FencedLocks.class);
   }
 
   @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.lock.Rate;
-import io.supervised.lock.RateLimitChild;
 import io.supervised.lock.RateLimits;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +17,7 @@ public final class Permits implements Feature {
 
   @Override
   public List<Class<?>> beans() {
-    return List.of(RateLimits.class, RateLimitChild.class);
+    return List.of(RateLimits.class);
   }
 
   @Override

@@ -12,7 +12,6 @@ import io.supervised.faults.combination.run.Audit;
 import io.supervised.faults.combination.run.Client;
 import io.supervised.faults.combination.run.Feature;
 import io.supervised.faults.combination.run.Timing;
-import io.supervised.faults.jobs.JobBeans;
 import io.supervised.job.Job;
 import io.supervised.job.JobContext;
 import io.supervised.job.JobEntity;
@@ -85,7 +84,7 @@ public final class QueuedJobs implements Feature {
 
   @Override
   public List<Class<?>> beans() {
-    return List.of(JobBeans.with(Payout.class, PayoutDesk.class, UnitReceipt.class));
+    return List.of(Jobs.class, Payout.class, PayoutDesk.class, UnitReceipt.class);
   }
 
   @Override

@@ -14,7 +14,6 @@ import io.supervised.workflow.History;
 import io.supervised.workflow.Signal;
 import io.supervised.workflow.Steps;
 import io.supervised.workflow.Workflow;
-import io.supervised.workflow.WorkflowInbox;
 import io.supervised.workflow.WorkflowRun;
 import io.supervised.workflow.WorkflowStatus;
 import io.supervised.workflow.Workflows;
@@ -55,7 +54,7 @@ public final class WorkflowRuns implements Feature {
 
   @Override
   public List<Class<?>> beans() {
-    return List.of(Remittance.class, Workflows.class, WorkflowInbox.class);
+    return List.of(Remittance.class, Workflows.class);
   }
 
   /** An inbox must not expire while the run deletes it. */

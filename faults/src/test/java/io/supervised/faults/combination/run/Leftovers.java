@@ -13,6 +13,7 @@ import io.supervised.engine.registry.Consistency;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.spi.RequiredBeans;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Checks that nothing remains of a bank whose entities are deleted, and whose nodes have stopped. */
 final class Leftovers {
@@ -48,7 +50,7 @@ final class Leftovers {
   void assertNone(Plan plan, Cluster cluster) {
     Server server = cluster.servers().get(0);
     terminateWorkers(cluster);
-    cluster.beans().stream()
+    deployedBeans(cluster)
         .filter(bean -> bean.isAnnotationPresent(SupervisedEntity.class))
         .forEach(type -> deleteAll(server.bank().entities(type)));
     plan.features()
@@ -90,13 +92,21 @@ final class Leftovers {
 
   /** The worker of a library on each node would create its entities again. */
   private static void terminateWorkers(Cluster cluster) {
-    cluster.beans().stream()
+    deployedBeans(cluster)
         .map(bean -> bean.getAnnotation(Supervised.class))
         .filter(Objects::nonNull)
         .filter(Supervised::everyNode)
         .forEach(bean -> cluster
             .servers()
             .forEach(each -> each.supervisor().terminateChild(bean.name() + "@" + each.name())));
+  }
+
+  private static Stream<Class<?>> deployedBeans(Cluster cluster) {
+    Stream<Class<?>> ofLibraries = cluster.beans().stream()
+        .map(bean -> bean.getAnnotation(RequiredBeans.class))
+        .filter(Objects::nonNull)
+        .flatMap(required -> Stream.of(required.value()));
+    return Stream.concat(cluster.beans().stream(), ofLibraries);
   }
 
   private static void deleteAll(Entities<?> entities) {
