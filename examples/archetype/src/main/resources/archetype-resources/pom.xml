@@ -17,7 +17,7 @@
     <node>1</node>
     <port>808${node}</port>
     <payara.version>6.2025.10</payara.version>
-    <store.options>-Dsupervised.store.path=data</store.options>
+    <store.options>-Dsupervised.store.path=supervised-data</store.options>
     <server.options>--prebootcommandfile server/loopback.asadmin</server.options>
     <database />
     <!-- In a used directory, Payara would first deploy the WAR of its previous run. -->
@@ -153,7 +153,7 @@
   </build>
 
   <profiles>
-    <!-- -Ddatabase=jdbc:postgresql://... replaces the directory "data" with PostgreSQL -->
+    <!-- -Ddatabase=jdbc:postgresql://... replaces the directory supervised-data with PostgreSQL -->
     <profile>
       <id>postgresql</id>
       <activation>

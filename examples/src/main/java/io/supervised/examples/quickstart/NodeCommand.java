@@ -10,8 +10,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the command line of a node's JVM. */
-record NodeCommand(Settings settings, Path files) {
+/**
+ * Builds the command line of a node's JVM.
+ *
+ * @param directory the working directory, below which the nodes have their default store
+ */
+record NodeCommand(Settings settings, Path files, Path directory) {
 
   /** Three nodes start at once, and the machine may be busy. */
   static final Duration START_LIMIT = Duration.ofSeconds(90);
@@ -30,8 +34,6 @@ record NodeCommand(Settings settings, Path files) {
         "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n",
         "-Dsupervised.node.name=" + node,
         "-Dsupervised.cluster.name=" + clusterName(ProcessHandle.current().pid()),
-        "-Dsupervised.strict=true",
-        "-Dsupervised.store.type=memory",
         "-Dsupervised.transport.port=" + settings.port(),
         "-Dsupervised.transport.port-range=" + Settings.PORTS,
         "-Dsupervised.node.start-timeout=" + START_LIMIT,
@@ -40,6 +42,7 @@ record NodeCommand(Settings settings, Path files) {
         "-D" + Work.FILES + "=" + files,
         "-D" + Work.PACE + "=" + settings.paceMillis(),
         Node.class.getName()));
+    builder.directory(directory.toFile());
     builder.environment().put("CLASSPATH", classPath());
     builder.redirectError(log.toFile());
     return builder.start();
@@ -52,7 +55,9 @@ record NodeCommand(Settings settings, Path files) {
           .map(url -> Path.of(URI.create(url.toString())).toString())
           .collect(Collectors.joining(File.pathSeparator));
     }
-    return System.getProperty("java.class.path");
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .map(entry -> new File(entry).getAbsolutePath())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Returns a name that keeps concurrent quick starts in separate clusters. */

@@ -68,6 +68,10 @@ final class Nodes implements AutoCloseable {
     return now;
   }
 
+  void killAll() {
+    living.forEach(node -> kill(node.name()));
+  }
+
   /** Shuts down all nodes gracefully, and returns the names of those that had to be killed. */
   List<String> end() throws InterruptedException {
     living.forEach(NodeProcess::askToEnd);

@@ -3,6 +3,7 @@ package io.supervised.examples.quickstart;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Demonstrates that state survives failover and rebalancing. Starts three local node processes that
- * tally the files of a folder, kills one, starts another, and verifies the results. The screen
+ * Demonstrates that state survives failover, rebalancing and the loss of all nodes. Starts three local node processes that
+ * tally the files of a folder, kills one, starts another, kills and replaces all, and verifies the results. The screen
  * shows a summary, and {@code quick-start.log} in the log folder has the details.
  *
  * <p>The exit code is 0 on success, 1 if a check failed, and 2 for invalid input. System
@@ -66,13 +67,14 @@ public final class QuickStart {
     TextFiles texts = settings.texts();
     Path list = settings.logs().folder().resolve("files.list");
     Work.write(texts.files(), list);
+    Path directory = Files.createTempDirectory(settings.logs().folder(), "nodes-");
     Ledger ledger = new Ledger();
     Path details = settings.logs().details();
     Optional<String> busy = MachineLoad.measure().warning();
     busy.ifPresent(screen::heading);
     try (PrintStream file = new PrintStream(details.toFile(), StandardCharsets.UTF_8)) {
       Screen log = new Screen(file, false);
-      try (Nodes nodes = new Nodes(new NodeCommand(settings, list), ledger)) {
+      try (Nodes nodes = new Nodes(new NodeCommand(settings, list, directory), ledger)) {
         Thread end = new Thread(() -> endWith(screen, nodes), "end");
         Runtime.getRuntime().addShutdownHook(end);
         new QuickStart(screen, log, texts, nodes, ledger).demonstrate(details);
@@ -102,6 +104,7 @@ public final class QuickStart {
     startThree();
     Placement two = killOne();
     startFourth(two);
+    restartAll();
     compare();
     end();
     screen.verdict(String.format(
@@ -137,8 +140,17 @@ public final class QuickStart {
     details.join("dee", before, after);
   }
 
+  private void restartAll() throws Failure, IOException, InterruptedException {
+    stage("4  kill -9 ends all nodes, and two new ones start: eve and fay");
+    nodes.killAll();
+    nodes.start("eve", "fay");
+    Placement after = watch.settled("eve and fay as nodes, and each child on one of them");
+    summary.restart(after);
+    details.placement(after);
+  }
+
   private void compare() throws Failure, InterruptedException {
-    stage("4  The children finish, and each file is counted again to check them");
+    stage("5  The children finish, and each file is counted again to check them");
     Map<String, Event> results = watch.tallied();
     watch.settled("each child on one node at the end");
     Comparison comparison = Comparison.of(texts, results, start);

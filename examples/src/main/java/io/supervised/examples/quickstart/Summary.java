@@ -1,5 +1,6 @@
 package io.supervised.examples.quickstart;
 
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Displays the result of each stage in a few lines, so that the whole run fits on one screen. */
@@ -31,24 +32,29 @@ final class Summary {
         "%s failed over within %s, %s.",
         children(orphans),
         Moves.millis(orphans.lastStart().orElse(killed) - killed),
-        state(orphans));
-    placement(after);
+        state(orphans.children()));
   }
 
   void join(String newcomer, Placement before, Placement after) {
     long launched = ledger.first(Event.Kind.LAUNCHED, newcomer);
     Moves gained = Moves.between(before, after, ledger.eventsSince(launched))
         .only(move -> move.to().equals(newcomer));
-    screen.say("%s moved to %s, %s.", children(gained), newcomer, state(gained));
-    placement(after);
+    screen.say("%s moved to %s, %s.", children(gained), newcomer, state(gained.children()));
+  }
+
+  void restart(Placement after) {
+    Set<String> all = after.owners().keySet();
+    screen.say(
+        "%s continued from the store, %s.",
+        Screen.count(all.size(), "child", "children"), state(all));
   }
 
   private static String children(Moves moves) {
     return Screen.count(moves.count(), "child", "children");
   }
 
-  private String state(Moves moves) {
-    Tally restored = SavedTallies.of(ledger.events()).restored(moves.children());
+  private String state(Set<String> children) {
+    Tally restored = SavedTallies.of(ledger.events()).restored(children);
     return "with " + Screen.count(restored.words(), "word") + " already counted";
   }
 }

@@ -55,15 +55,23 @@ class QuickStartTest {
   }
 
   @Test
-  void one_screen_shows_that_the_tallies_survive_a_kill_and_a_join() throws Exception {
+  void one_screen_shows_that_the_tallies_survive_a_kill_a_join_and_the_loss_of_all_nodes()
+      throws Exception {
     LaunchedProcess launcher = launch(temporary.resolve("texts"), 300);
 
     assertThat(launcher.awaitExit(Duration.ofMinutes(10))).as(this::output).isTrue();
 
     assertThat(launcher.awaitExit()).as(this::output).isZero();
     assertThat(output())
-        .containsSubsequence("24 text files", "kill -9", "@NodeDown", "moved to dee", "All is well")
+        .containsSubsequence(
+            "24 text files",
+            "kill -9",
+            "@NodeDown",
+            "moved to dee",
+            "ends all nodes",
+            "All is well")
         .containsPattern("failed over within .* with [1-9][0-9,]* words")
+        .containsPattern("24 children continued from the store, with [1-9][0-9,]* words")
         .containsPattern("the children +2,760 +8,280 +38,640")
         .doesNotContain("\u001b");
     Path details = temporary.resolve("logs/quick-start.log");
