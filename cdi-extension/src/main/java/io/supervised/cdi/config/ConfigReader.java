@@ -5,6 +5,7 @@ import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.spi.Coordination;
@@ -88,6 +89,9 @@ public final class ConfigReader {
     ClusterOptions cluster = node.cluster();
     return new StoreReader(keys, dataSources)
         .defaultStore(cluster.name(), cluster.segments())
+        .map(store -> cluster.discovery() instanceof LocalDiscovery && !cluster.distributed()
+            ? store.linked()
+            : store)
         .map(store -> node.in(cluster.with(store)))
         .orElse(node);
   }

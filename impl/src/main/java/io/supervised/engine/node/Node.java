@@ -25,7 +25,7 @@ import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.loop.NodeClock;
 import io.supervised.engine.node.probe.NodeFaults;
 import io.supervised.engine.node.probe.NodeProbe;
-import io.supervised.engine.node.recovery.RestartMarks;
+import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
 import io.supervised.engine.node.schedule.TaskTimer;
 import io.supervised.engine.registry.ChildEntry;
@@ -239,12 +239,12 @@ public final class Node {
     }
   }
 
-  private Optional<RestartMarks> becomeMember() throws InterruptedException {
+  private Optional<Restored> becomeMember() throws InterruptedException {
     JoinSequence joining =
         new JoinSequence(parts.name, parts.configuration, parts.loop, parts.connections.cluster());
     progress.begin("checking that the nodes share their databases");
     joining.proveDatabases(parts.connections.proof());
-    Optional<RestartMarks> marks = parts.members.registryStartup.restore();
+    Optional<Restored> restored = parts.members.registryStartup.restore();
     parts.loop.start(parts.members.effects, this::onState, "supervised-" + parts.name + "-loop");
     leaseTimer.withFixedDelay(
         parts.configuration.ownership().lease().dividedBy(TICKS_PER_LEASE), this::tick);
@@ -259,12 +259,12 @@ public final class Node {
     progress.begin("checking that the members share its databases and its data grid");
     joining.proveDatabasesToMembers(parts.connections.proof());
     joining.awaitMembersInGrid();
-    return marks;
+    return restored;
   }
 
-  private void startServing(Optional<RestartMarks> marks) {
+  private void startServing(Optional<Restored> restored) throws InterruptedException {
     try {
-      parts.members.registryStartup.open(marks);
+      parts.members.registryStartup.open(restored);
       progress.begin("waiting for the routing table");
       awaitPlacement();
       progress.close();

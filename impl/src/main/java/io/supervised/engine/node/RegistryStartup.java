@@ -12,9 +12,9 @@ import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
+import io.supervised.engine.node.recovery.LinkedDirectories;
 import io.supervised.engine.node.recovery.PurgedStateSweep;
 import io.supervised.engine.node.recovery.RejoinGuard;
-import io.supervised.engine.node.recovery.RestartMarks;
 import io.supervised.engine.node.recovery.StoreRecovery;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.node.recovery.TableReload;
@@ -59,8 +59,8 @@ record RegistryStartup(
    */
   private static final long ROUNDS_OF_LATE_HOSTS = 10_000;
 
-  /** To be called before this node contacts the members. Returns the marks for {@link #open}. */
-  Optional<RestartMarks> restore() throws InterruptedException {
+  /** To be called before this node contacts the members. Returns the result for {@link #open}. */
+  Optional<Restored> restore() throws InterruptedException {
     AtomicReference<@Nullable ImportTarget> map = new AtomicReference<>();
     trackReplicas(() -> requireNonNull(map.get(), "not open"));
     Optional<Store> store = configuration.cluster().store();
@@ -86,7 +86,7 @@ record RegistryStartup(
     progress.begin("loading its store, and has read %d entries", store::progress);
   }
 
-  private Optional<RestartMarks> load(Store store, Consumer<ImportTarget> started)
+  private Optional<Restored> load(Store store, Consumer<ImportTarget> started)
       throws InterruptedException {
     Cluster cluster = connections.cluster();
     reportLoading(store);
@@ -118,7 +118,7 @@ record RegistryStartup(
       long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
       loop.initialize(loop.state().withStoredRound(restored.lastRound(), margin));
     }
-    return restored.marks();
+    return Optional.of(restored);
   }
 
   private void trackReplicas(Supplier<ImportTarget> map) {
@@ -163,13 +163,19 @@ record RegistryStartup(
   }
 
   /** To be called by a member; opens the data unless {@link #restore} has. */
-  void open(Optional<RestartMarks> marks) {
+  void open(Optional<Restored> restored) throws InterruptedException {
     if (!registry.isOpen()) {
       start(data -> {});
     }
     connections.cluster().replicas().ifPresent(ReplicaManager::start);
+    Optional<LinkedDirectories> directories = restored.flatMap(Restored::directories);
+    if (directories.isPresent()) {
+      directories.get().joined();
+    }
     try {
-      marks.ifPresent(restored -> restored.publish(loop.state().foundingRound()));
+      restored
+          .flatMap(Restored::marks)
+          .ifPresent(marks -> marks.publish(loop.state().foundingRound()));
     } catch (RuntimeException gridBusy) {
       EngineLog.LOG.marksNotPublished(nodeName, gridBusy);
     }

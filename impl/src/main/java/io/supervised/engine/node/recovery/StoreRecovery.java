@@ -44,9 +44,13 @@ public record StoreRecovery(
    * @param lastRound the last round in which an entry was written; 0 if there is none
    * @param discarded the states without which the cluster has continued, by {@link RegistryKey}
    * @param marks to be published once the node is a member; empty for a shared store
+   * @param directories to be told once the node is a member; present for a linked store
    */
   public record Restored(
-      long lastRound, Map<String, byte[]> discarded, Optional<RestartMarks> marks) {}
+      long lastRound,
+      Map<String, byte[]> discarded,
+      Optional<RestartMarks> marks,
+      Optional<LinkedDirectories> directories) {}
 
   /** Decides whether the node may use its store, before the store is changed or an entry is imported. */
   public interface Admission {
@@ -83,7 +87,8 @@ public record StoreRecovery(
     if (!turns.acquireWhile(
         () -> store.hasArchivedEntries() || turns.completeUntil().isEmpty())) {
       store.follow();
-      return new Restored(turns.completeUntil().orElseThrow(), Map.of(), Optional.empty());
+      return new Restored(
+          turns.completeUntil().orElseThrow(), Map.of(), Optional.empty(), Optional.empty());
     }
     AtomicLong lastRound = new AtomicLong(store.lastArchivedRound());
     LoadedEntries entries =
@@ -91,7 +96,7 @@ public record StoreRecovery(
     Map<String, byte[]> discarded = stored.fromDatabase(entries, present);
     store.catchUp();
     stored.finish(entries);
-    return new Restored(lastRound.get(), discarded, Optional.empty());
+    return new Restored(lastRound.get(), discarded, Optional.empty(), Optional.empty());
   }
 
   private Restored fromDirectory(
@@ -100,18 +105,25 @@ public record StoreRecovery(
     AtomicLong lastRound = new AtomicLong();
     Set<String> replicaKeys = new HashSet<>();
     RestartMarks.Latest latest = new RestartMarks.Latest(segmentOf);
-    LoadedEntries entries = store.load((key, entry) -> {
+    BiConsumer<String, byte[]> observer = (key, entry) -> {
       latest.include(key, entry);
       lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max);
       if (ReplicaJournal.isKey(key)) {
         replicaKeys.add(key);
       }
-    });
+    };
+    LoadedEntries entries = store.load(observer);
+    Optional<LinkedDirectories> linked =
+        store.linkedDirectory().map(own -> new LinkedDirectories(own, timeout));
+    linked.ifPresent(others -> others.read(entries, observer));
     admission.check(entries::get);
     Map<String, byte[]> replicaStates = new HashMap<>();
     replicaKeys.forEach(key -> replicaStates.put(key, entries.remove(key)));
     replicas.ifPresent(journal -> journal.restore(replicaStates, entries));
     ImportTarget present = start(data);
+    if (linked.isPresent()) {
+      linked.get().link(present);
+    }
 
     byte[] storedMarks = entries.get(RestartMarks.KEY);
     if (storedMarks != null) {
@@ -133,7 +145,7 @@ public record StoreRecovery(
     turns.end(false, lastRound.get());
     stored.finish(entries);
     stored.awaitOthers(present);
-    return new Restored(lastRound.get(), discarded, Optional.of(marks));
+    return new Restored(lastRound.get(), discarded, Optional.of(marks), linked);
   }
 
   private ImportTarget start(Supplier<ImportTarget> data) {

@@ -1,13 +1,17 @@
 package io.supervised.engine.registry.log;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -213,6 +217,35 @@ public interface StoreLog extends BasicLogger {
       value =
           "Cluster '%s' has no stored children in %s, which has data of the clusters %s. If this cluster is not new, stop it and correct supervised.cluster.name")
   void onlyOtherClusters(String cluster, Object store, List<String> others);
+
+  @Message(
+      id = 7231,
+      value =
+          "The directory %s has other data than the running cluster, which stores in %s. To keep both, run them in turn, or give one of them another"
+              + " supervised.transport.port. To form one cluster, stop all nodes, and delete"
+              + " the directories whose data you do not need")
+  StartupException otherHistory(Path own, Set<Path> others);
+
+  @Message(
+      id = 7232,
+      value =
+          "The directory %s is a moved or copied one of %s, and the others may have later changes. Move it back, or first start"
+              + " a node of the others. To continue with this directory alone, name it in supervised.store.path")
+  StartupException linkedDirectoryMoved(Path own, Set<Path> others);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 7233,
+      value =
+          "The directory %s of a former node was deleted, so the cluster continues with the data of %s. Changes that only the"
+              + " deleted one had are lost. To start afresh, stop all nodes and delete the directory of each")
+  void linkedDirectoryGone(Path other, Path own);
+
+  @Message(
+      id = 7234,
+      value =
+          "The other nodes have not recorded the directory %s within %s. Check their problems, and start this node again")
+  StartupException directoryNotLinked(Path own, @FormatWith(DurationText.class) Duration timeout);
 
   @Message(
       id = 4611,

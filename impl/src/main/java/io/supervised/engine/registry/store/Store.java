@@ -61,6 +61,7 @@ public final class Store {
   private final StoreLocation location;
   private final FailurePolicy policy;
   private final Clock clock;
+  private final boolean linked;
   private volatile String node = "";
   private volatile ToIntFunction<String> segmentOfKey = key -> 0;
   private volatile Spiller eviction;
@@ -75,6 +76,11 @@ public final class Store {
   private volatile LongConsumer writes = nanos -> {};
 
   public Store(StoreLocation location, FailurePolicy policy, Clock clock) {
+    this(location, policy, clock, false);
+  }
+
+  private Store(StoreLocation location, FailurePolicy policy, Clock clock, boolean linked) {
+    this.linked = linked;
     this.location = location;
     this.policy = policy;
     this.clock = clock;
@@ -98,7 +104,19 @@ public final class Store {
 
   /** An unopened store at the same location with another policy. */
   public Store with(FailurePolicy other) {
-    return new Store(location, other, clock);
+    return new Store(location, other, clock, linked);
+  }
+
+  /** An unopened store in the same directory, which is read together with those of the other nodes. All must be on this machine. */
+  public Store linked() {
+    return new Store(location, policy, clock, true);
+  }
+
+  /** The directory of a {@link #linked} store. */
+  public Optional<JournalDirectory> linkedDirectory() {
+    return linked && location instanceof JournalDirectory journals
+        ? Optional.of(journals)
+        : Optional.empty();
   }
 
   /** Evicts passivated children from the heap, from {@link #open} until {@link #close}. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.function.BiConsumer;
 
 /**
@@ -50,6 +51,30 @@ public record JournalDirectory(
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
     return entries;
+  }
+
+  /** The directory without symbolic links, once it is open. */
+  public Path realPath() {
+    try {
+      return directory.toRealPath();
+    } catch (IOException unusable) {
+      throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
+    }
+  }
+
+  /** Passes the entries that this cluster has in another directory, if that exists, and changes nothing there. */
+  public void readOther(Path other, BiConsumer<String, byte[]> action) {
+    if (Files.notExists(other)) {
+      return;
+    }
+    try {
+      new PreviousJournals(
+              new JournalDirectory(other, origin, force, clock, disk),
+              new JournalNames(other, "", origin.cluster(), clock))
+          .readRemaining(new HashSet<>(), action);
+    } catch (IOException unusable) {
+      throw StoreLog.LOG.unusable(other, FailureText.of(unusable), unusable);
+    }
   }
 
   @Override

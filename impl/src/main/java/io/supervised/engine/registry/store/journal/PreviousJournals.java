@@ -56,14 +56,20 @@ final class PreviousJournals {
       kept.putAll(own);
       keptEntries = snapshot.get();
     }
-    do { // the successor of a compacted journal has its entries
-      complete = readAll(
-          list(file -> JournalNames.isJournal(file) && seen.add(file)), action, new HashMap<>());
-    } while (!complete);
+    readRemaining(seen, action);
     if (read.isEmpty()) {
       OtherClusters.warn(
           "directory '" + directory.directory() + "'", directory.origin(), otherClusters);
     }
+  }
+
+  /** Reads the journals that are not among the given ones, and adds them to those. */
+  void readRemaining(Set<Path> seen, BiConsumer<String, byte[]> action) throws IOException {
+    boolean complete;
+    do { // the successor of a compacted journal has its entries
+      complete = readAll(
+          list(file -> JournalNames.isJournal(file) && seen.add(file)), action, new HashMap<>());
+    } while (!complete);
   }
 
   private boolean isWorthKeeping(Path file) {
