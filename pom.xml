@@ -480,6 +480,8 @@
             <launcher.archives>${project.build.directory}/class-archives</launcher.archives>
             <test.time-factor>${test.time-factor}</test.time-factor>
           </systemPropertyVariables>
+          <!-- the nodes of tests meet on loopback, also if the build runs in a pod -->
+          <excludedEnvironmentVariables>KUBERNETES_SERVICE_HOST</excludedEnvironmentVariables>
           <!-- to target/surefire-reports; FailureLog prints the log of a failed test -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <statelessTestsetInfoReporter>

@@ -8,6 +8,7 @@ import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
+import io.supervised.cdi.config.TransportReader;
 import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.inject.ChildPoints;
 import io.supervised.cdi.inject.CreationContext;
@@ -182,6 +183,9 @@ public final class SupervisedRuntime {
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(observerProblems);
     problems.addAll(config.problems());
+    if (!all.isEmpty() && !adapter.runsTests()) {
+      problems.addAll(TransportReader.problemsInPod(settings));
+    }
     List<String> hazards = deployment.hazards();
     if (configuration.strict()) {
       problems.addAll(hazards);

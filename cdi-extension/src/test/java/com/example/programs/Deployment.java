@@ -121,15 +121,26 @@ final class Deployment
   private void configure() {
     ConfigProvider.getConfig(); // Threads that have the original loader need one too.
     Map<String, String> settings = Map.of(
-        "supervised.cluster.name", "programs",
-        "supervised.transport.port", String.valueOf(TestPorts.draw()),
-        "supervised.transport.port-range", String.valueOf(TestPorts.NODES),
-        "supervised.node.start-timeout", TimeFactor.minutes(2).toString(),
-        "supervised.lease.duration", TimeFactor.seconds(10).toString(),
-        "supervised.call.deadline", PATIENCE.toString(),
-        "supervised.segments", "4",
-        "supervised.store.type", "memory",
-        "supervised.strict", String.valueOf(strict));
+        "supervised.cluster.name",
+        "programs",
+        "supervised.transport.port",
+        String.valueOf(TestPorts.draw()),
+        "supervised.transport.port-range",
+        String.valueOf(TestPorts.NODES),
+        "supervised.node.start-timeout",
+        TimeFactor.minutes(2).toString(),
+        "supervised.lease.duration",
+        TimeFactor.seconds(10).toString(),
+        "supervised.call.deadline",
+        PATIENCE.toString(),
+        "supervised.segments",
+        "4",
+        "supervised.store.type",
+        "memory",
+        "supervised.transport.insecure",
+        "true",
+        "supervised.strict",
+        String.valueOf(strict));
     config = new SmallRyeConfigBuilder()
         .withSources(new PropertiesConfigSource(settings, "programs", 400))
         .build();

@@ -27,6 +27,7 @@ public final class DeployedApplication {
     System.setProperty("supervised.transport.port", Integer.toString(port));
     System.setProperty("supervised.transport.port-range", Integer.toString(range));
     System.setProperty("supervised.store.type", "memory");
+    System.setProperty("supervised.transport.insecure", "true");
     try (SeContainer container = SeContainerInitializer.newInstance()
         .disableDiscovery()
         .addProperty("org.jboss.weld.se.shutdownHook", false) // Weld's own would hold the loader
@@ -47,6 +48,7 @@ public final class DeployedApplication {
       System.clearProperty("supervised.transport.port");
       System.clearProperty("supervised.transport.port-range");
       System.clearProperty("supervised.store.type");
+      System.clearProperty("supervised.transport.insecure");
       ConfigProviderResolver.instance().releaseConfig(ConfigProvider.getConfig());
     }
   }

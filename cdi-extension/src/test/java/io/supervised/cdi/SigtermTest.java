@@ -66,6 +66,7 @@ class SigtermTest {
         .options(
             "-Dsupervised.node.name=ends",
             "-Dsupervised.store.type=memory",
+            "-Dsupervised.transport.insecure=true",
             "-Dsupervised.transport.port=" + PORT,
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,
             "-Dsupervised.cluster.name=extension-test",

@@ -23,18 +23,21 @@ class WeldJunitTest {
 
   private static final String CLUSTER = "supervised.cluster.name";
   private static final String STORE = "supervised.store.type";
+  private static final String INSECURE = "supervised.transport.insecure";
 
   /** Another build may run the same test at this moment. */
   @BeforeAll
   static void name_a_cluster_of_its_own() {
     System.setProperty(CLUSTER, "weld-junit-" + ProcessHandle.current().pid());
     System.setProperty(STORE, "memory");
+    System.setProperty(INSECURE, "true");
   }
 
   @AfterAll
   static void forget_it() {
     System.clearProperty(CLUSTER);
     System.clearProperty(STORE);
+    System.clearProperty(INSECURE);
   }
 
   @WeldSetup

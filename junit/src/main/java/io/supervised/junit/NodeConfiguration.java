@@ -34,7 +34,7 @@ final class NodeConfiguration implements ConfigSource, SettingsMask {
 
   /** Settings that refer to other machines, to credentials, or to resources of a server. */
   private static final Pattern PRODUCTION = Pattern.compile(
-      "SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|DATA_SOURCE|EXECUTOR|NODES_ELIGIBLE)");
+      "SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|DATA_SOURCE|EXECUTOR|NODES_ELIGIBLE)|KUBERNETES_SERVICE_HOST");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -42,6 +42,8 @@ final class NodeConfiguration implements ConfigSource, SettingsMask {
     settings.put("supervised.cluster.name", cluster);
     settings.put("supervised.node.name", "node-" + number);
     settings.put("supervised.transport.port", Integer.toString(FIRST_PORT));
+    settings.put(
+        "supervised.transport.insecure", "true"); // a test writes no secret into the home directory
     settings.putAll(given);
   }
 

@@ -2,9 +2,10 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.Authentication;
 import io.supervised.engine.cluster.tls.CertificateFiles;
-import io.supervised.engine.cluster.tls.Credentials;
 import io.supervised.engine.cluster.tls.KeyStoreFiles;
+import io.supervised.engine.cluster.tls.LocalSecret;
 import io.supervised.engine.cluster.tls.PemFiles;
 import io.supervised.engine.cluster.tls.ServerCertificate;
 import io.supervised.engine.cluster.tls.SharedSecret;
@@ -44,9 +45,9 @@ final class CredentialsReader {
         .anyMatch(key -> keys.raw(key).isPresent());
   }
 
-  /** The credentials that this node presents to the others; empty if none are configured, or the configuration is wrong. */
-  Optional<Credentials> credentials(String cluster, Discovery discovery) {
-    List<Credentials> ways = new ArrayList<>();
+  /** How this node authenticates; empty if it is declared insecure, or the configuration is wrong. */
+  Optional<Authentication> credentials(String cluster, Discovery discovery) {
+    List<Authentication> ways = new ArrayList<>();
     Clock clock = Clock.systemUTC();
     secret().ifPresent(secret -> ways.add(SharedSecret.of(secret, cluster, clock)));
     path(SECRET_FILE).ifPresent(file -> ways.add(SharedSecret.in(file, cluster, clock)));
@@ -59,6 +60,10 @@ final class CredentialsReader {
           SECRET,
           "...",
           "only one of this key, " + SECRET_FILE + ", " + CERTIFICATE + ", " + KEY_STORE);
+    }
+    // beyond loopback, the TransportReader demands credentials
+    if (!areGiven() && !keys.flag(TransportReader.INSECURE, false)) {
+      ways.add(LocalSecret.ofUser());
     }
     return ways.stream().findFirst();
   }

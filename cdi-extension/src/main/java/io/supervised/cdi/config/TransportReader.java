@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads {@code supervised.transport.*}. */
-final class TransportReader {
+public final class TransportReader {
 
   static final String DATA_SOURCE = "supervised.transport.data-source";
   static final String TOLERANCE = "supervised.transport.outage-tolerance";
@@ -30,7 +32,8 @@ final class TransportReader {
   private static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9._-]{1,253}");
   static final String HOSTS = "supervised.transport.hosts";
   private static final String BIND = "supervised.transport.bind-address";
-  private static final String INSECURE = "supervised.transport.insecure";
+  static final String INSECURE = "supervised.transport.insecure";
+  private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost");
   private static final int HIGHEST_PORT = 32_767 - NodePorts.LIFE_OFFSET;
   private static final Pattern HOST =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(?::(\\d{1,5}))?");
@@ -71,7 +74,7 @@ final class TransportReader {
     if (listed.isPresent()) {
       return hosts(listed.get(), bind, port, insecure);
     }
-    if (bind.isPresent()) {
+    if (bind.isPresent() && !LOOPBACK.contains(bind.get())) {
       ConfigLog.LOG.withoutHosts(BIND, HOSTS);
     }
     if (port + range > HIGHEST_PORT) {
@@ -81,6 +84,27 @@ final class TransportReader {
           "a port whose range of " + range + " ends at " + HIGHEST_PORT + " or below");
     }
     return new LocalDiscovery(port, range);
+  }
+
+  /**
+   * Reports a pod that would use loopback discovery without having chosen it. Each pod has a loopback address of its own, so
+   * replicas and the pods of a rolling update would each form a cluster.
+   */
+  public static List<String> problemsInPod(Settings settings) {
+    Keys keys = new Keys(settings);
+    String bind = keys.raw(BIND).orElse("");
+    if (!keys.isOnKubernetes()
+        || LOOPBACK.contains(bind)
+        || Stream.of(DATA_SOURCE, DNS, HOSTS).anyMatch(key -> keys.raw(key).isPresent())) {
+      return List.of();
+    }
+    return List.of(
+        ConfigLog.LOG.invalid(
+            BIND,
+            bind,
+            "a choice of discovery on Kubernetes, where each pod would run every child by itself. Set "
+                + ProductionDefaults.KEY + ", " + DNS + " or " + HOSTS
+                + ". Set this key to 127.0.0.1 only if no second pod ever runs, not even during an update"));
   }
 
   private Discovery database(NodeTable table, Optional<String> bind, int port, boolean insecure) {

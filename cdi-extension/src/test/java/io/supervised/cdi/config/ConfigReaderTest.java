@@ -9,6 +9,7 @@ import io.supervised.engine.cluster.peer.DnsDiscovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.LocalSecret;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.options.RebalanceOptions;
@@ -34,7 +35,8 @@ class ConfigReaderTest {
 
   @Test
   void without_any_value_a_node_has_the_defaults() {
-    assertThat(reader.node()).isEqualTo(Configuration.defaults());
+    Configuration usual = Configuration.defaults();
+    assertThat(reader.node()).isEqualTo(usual.in(usual.cluster().with(LocalSecret.ofUser())));
     assertThat(reader.problems()).isEmpty();
   }
 

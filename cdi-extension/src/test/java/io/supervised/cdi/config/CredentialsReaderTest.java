@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.cluster.tls.CertificateFiles;
 import io.supervised.engine.cluster.tls.Credentials;
 import io.supervised.engine.cluster.tls.KeyStoreFiles;
+import io.supervised.engine.cluster.tls.LocalSecret;
 import io.supervised.engine.cluster.tls.PemFiles;
 import io.supervised.engine.cluster.tls.SharedSecret;
 import java.nio.file.Path;
@@ -32,6 +33,18 @@ class CredentialsReaderTest {
     values.put("supervised.transport.bind-address", "198.51.100.1");
     values.put("supervised.transport.secret", SECRET);
     assertThat(read()).containsInstanceOf(SharedSecret.class);
+    assertThat(reader.problems()).isEmpty();
+  }
+
+  @Test
+  void loopback_has_a_generated_secret_unless_it_is_insecure_or_has_its_own() {
+    assertThat(reader.node().cluster().authentication()).contains(LocalSecret.ofUser());
+    values.put("supervised.transport.hosts", "127.0.0.1");
+    assertThat(reader.node().cluster().authentication()).contains(LocalSecret.ofUser());
+    values.put("supervised.transport.insecure", "true");
+    assertThat(reader.node().cluster().authentication()).isEmpty();
+    values.put("supervised.transport.secret", SECRET);
+    assertThat(reader.node().cluster().authentication()).containsInstanceOf(SharedSecret.class);
     assertThat(reader.problems()).isEmpty();
   }
 

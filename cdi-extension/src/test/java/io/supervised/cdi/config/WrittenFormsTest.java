@@ -60,7 +60,9 @@ class WrittenFormsTest {
     ConfigReader reader = reader(written);
     Configuration node = reader.node();
     assertThat(reader.problems()).isEmpty();
-    assertThat(node).isEqualTo(reader(meant).node()).isNotEqualTo(Configuration.defaults());
+    assertThat(node)
+        .isEqualTo(reader(meant).node())
+        .isNotEqualTo(TestSettings.reader(Map.of()).node());
   }
 
   @ParameterizedTest

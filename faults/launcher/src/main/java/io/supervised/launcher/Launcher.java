@@ -183,7 +183,8 @@ public final class Launcher {
   private LaunchedProcess launchJvm(Class<?> mainClass, String path, List<String> firstOptions) {
     builder.environment().put("CLASSPATH", path); // keeps the command line readable
     String factor = "-D" + TimeFactor.KEY + "=" + TimeFactor.VALUE;
-    return launch(JAVA, factor, firstOptions, options, mainClass.getName(), words);
+    String home = "-Duser.home=" + System.getProperty("java.io.tmpdir"); // for the generated secret
+    return launch(JAVA, factor, home, firstOptions, options, mainClass.getName(), words);
   }
 
   private LaunchedProcess launch(Object... command) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.tls.Authentication;
 import io.supervised.engine.cluster.tls.Credentials;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param startTimeout how long joining may take
  * @param dataGrid supplies the application's cache manager, the same one each time, or null if the node starts its own; called when the
  *     node connects
- * @param credentials encrypt and authenticate connections, if present
+ * @param authentication of the connections between nodes, if they have one
  * @param store persists children across cluster restarts, if present
  * @param replicas used if the registry is partitioned
  * @param application supplies the name of the application in its server; called on the thread that starts the node
@@ -32,7 +33,7 @@ public record ClusterOptions(
     boolean distributed,
     Duration startTimeout,
     Supplier<? extends @Nullable Object> dataGrid,
-    Optional<Credentials> credentials,
+    Optional<Authentication> authentication,
     Optional<Store> store,
     ReplicaOptions replicas,
     Supplier<Optional<String>> application) {
@@ -59,21 +60,23 @@ public record ClusterOptions(
 
   /** These options with a supplier of the application's cache manager. */
   public ClusterOptions withDataGrid(Supplier<? extends @Nullable Object> cacheManager) {
-    return with(cacheManager, credentials, store);
+    return with(cacheManager, authentication, store);
   }
 
-  /** These options for a node whose connections are encrypted and authenticated. */
-  public ClusterOptions with(Credentials newCredentials) {
-    return with(dataGrid, Optional.of(newCredentials), store);
+  /** These options for a node whose connections are authenticated. */
+  public ClusterOptions with(Authentication required) {
+    return with(dataGrid, Optional.of(required), store);
   }
 
   /** These options with a store. */
   public ClusterOptions with(Store newStore) {
-    return with(dataGrid, credentials, Optional.of(newStore));
+    return with(dataGrid, authentication, Optional.of(newStore));
   }
 
   private ClusterOptions with(
-      Supplier<? extends @Nullable Object> grid, Optional<Credentials> tls, Optional<Store> data) {
+      Supplier<? extends @Nullable Object> grid,
+      Optional<Authentication> trust,
+      Optional<Store> data) {
     return new ClusterOptions(
         name,
         nameChosen,
@@ -82,7 +85,7 @@ public record ClusterOptions(
         distributed,
         startTimeout,
         grid,
-        tls,
+        trust,
         data,
         replicas,
         application);
@@ -98,7 +101,7 @@ public record ClusterOptions(
         true,
         startTimeout,
         dataGrid,
-        credentials,
+        authentication,
         store,
         copies,
         application);
@@ -114,7 +117,7 @@ public record ClusterOptions(
         distributed,
         startTimeout,
         dataGrid,
-        credentials,
+        authentication,
         store,
         replicas,
         lookup);
@@ -130,7 +133,7 @@ public record ClusterOptions(
         distributed,
         startTimeout,
         dataGrid,
-        credentials,
+        authentication,
         store,
         replicas,
         application);
@@ -138,9 +141,12 @@ public record ClusterOptions(
 
   /** Describes for the log which peers are trusted. */
   public String describeTrust() {
-    return credentials.isPresent()
-        ? "Messages are encrypted, and nodes authenticate with mutual TLS"
-        : discovery.describeTrust();
+    return authentication.map(Authentication::describeTrust).orElseGet(discovery::describeTrust);
+  }
+
+  /** The configured secret or certificates. A generated secret does not count, because it reaches no other machine. */
+  public Optional<Credentials> credentials() {
+    return authentication.filter(Credentials.class::isInstance).map(Credentials.class::cast);
   }
 
   /** The registry mode, in the terms of {@code supervised.registry}. */

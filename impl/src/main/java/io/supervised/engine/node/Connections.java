@@ -12,12 +12,13 @@ import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.Inquiry;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.peer.Outsiders;
 import io.supervised.engine.cluster.peer.PeerEvents;
 import io.supervised.engine.cluster.peer.PeerLog;
 import io.supervised.engine.cluster.peer.PeerNetwork;
 import io.supervised.engine.cluster.peer.PeerOptions;
+import io.supervised.engine.cluster.tls.LocalSecret;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
@@ -92,8 +93,9 @@ record Connections(
     ClusterOptions options = configuration.cluster();
     String name = configuration.nodeName().orElse(options.discovery().nameAt(ports));
     NodeSocketFactory sockets = options
-        .credentials()
-        .<NodeSocketFactory>map(credentials -> TlsSocketFactory.of(credentials, name))
+        .authentication()
+        .map(required ->
+            required.sockets(name, Outsiders.notice(options.name(), ports.lifeAddress())))
         .orElse(NodeSocketFactory.PLAIN);
     NodeId id = new NodeId(UUID.randomUUID());
     PeerOptions peers = new PeerOptions(
@@ -138,6 +140,10 @@ record Connections(
     return () -> {
       try {
         registration.ifPresent(own -> own.open(id, options.startTimeout()));
+        if (peers.isOneMachine()
+            || options.authentication().filter(LocalSecret.class::isInstance).isPresent()) {
+          requireNoOutsider(network, options.discovery());
+        }
         cluster.connect(ports, peerPorts(options.discovery(), network), name, sockets);
       } catch (RuntimeException failed) {
         registration.ifPresent(NodeRegistration::close);
@@ -154,6 +160,15 @@ record Connections(
       return new Connections(
           ports, network, cluster, self, departures, registration, proof, applications, presence);
     };
+  }
+
+  private static void requireNoOutsider(PeerNetwork network, Discovery discovery) {
+    try {
+      network.requireNoOutsider(discovery.addresses());
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      throw EngineLog.LOG.interrupted();
+    }
   }
 
   /** Looks for peers first: data grids that know different subsets of the nodes would form separate clusters, and take long to merge. */

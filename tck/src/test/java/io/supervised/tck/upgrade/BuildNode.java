@@ -36,6 +36,9 @@ public final class BuildNode {
   /** The system property that omits the beans of locks. A library's beans count towards the release of an application. */
   static final String WITHOUT_LOCKS = "upgrade.without-locks";
 
+  /** The system property that makes it another application, whose bean of the same name is the {@link OtherTally}. */
+  static final String OTHER_APPLICATION = "upgrade.other-application";
+
   private final Supervisor supervisor;
   private final Instance<FencedLocks> locks;
   private final Teller teller;
@@ -56,7 +59,7 @@ public final class BuildNode {
             .disableDiscovery()
             .addExtensions(extensions())
             .addBeanClasses(
-                Tally.class,
+                Boolean.getBoolean(OTHER_APPLICATION) ? OtherTally.class : Tally.class,
                 Basket.class,
                 Wallet.class,
                 Auditor.class,

@@ -19,6 +19,9 @@ final class BuildProcess implements AutoCloseable {
   /** The first port and the folder for the logs of the nodes of one cluster. */
   record Site(int port, Path logs) {}
 
+  /** The option that leaves the cluster name unset. */
+  static final String UNNAMED = "-Dupgrade.unnamed=true";
+
   private final String name;
   private final LaunchedProcess process;
 
@@ -29,7 +32,11 @@ final class BuildProcess implements AutoCloseable {
         .options(
             "-Xmx128m",
             "-Dsupervised.node.name=" + node,
-            "-Dsupervised.cluster.name=upgrade-test",
+            List.of(options).contains(UNNAMED)
+                ? List.of()
+                : List.of("-Dsupervised.cluster.name=upgrade-test"),
+            // the previous release has no generated secret
+            "-Dsupervised.transport.insecure=true",
             "-Dsupervised.cluster.format-level=" + formatLevel,
             "-Dsupervised.transport.port=" + site.port(),
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,

@@ -167,6 +167,34 @@ class RollingUpgradeTest {
   }
 
   @Test
+  void beside_the_previous_release_only_an_insecure_node_of_the_same_application_starts()
+      throws IOException {
+    BuildProcess old = kept(BuildProcess.ofThePreviousBuild(
+        "old", site, BuildProcess.PREVIOUS_LEVEL, BuildProcess.UNNAMED));
+    start(CHILDREN, old);
+    addsUpTo(1, old);
+
+    isRefused("secure", "SUPV00283", "-Dsupervised.transport.insecure=false");
+    isRefused("other", "SUPV00071", "-D" + BuildNode.OTHER_APPLICATION + "=true");
+    assertThat(logs.resolve("old.log"))
+        .content()
+        .as("it has admitted neither")
+        .doesNotContain("SUPV00071");
+
+    BuildProcess upgraded =
+        kept(BuildProcess.ofThisBuild("new", site, FormatGate.CURRENT, BuildProcess.UNNAMED));
+    areSpreadOver(Set.of("old", "new"), old, upgraded);
+    addsUpTo(2, upgraded);
+  }
+
+  private void isRefused(String node, String id, String option) {
+    assertThatThrownBy(() -> kept(
+            BuildProcess.ofThisBuild(node, site, FormatGate.CURRENT, BuildProcess.UNNAMED, option)))
+        .isInstanceOf(IllegalStateException.class);
+    assertThat(logs.resolve(node + ".log")).content().contains(id);
+  }
+
+  @Test
   void each_version_answers_the_reports_and_backups_of_the_other() throws IOException {
     int port = TestPorts.draw(); // the second node takes the next one
     String[] admin = {

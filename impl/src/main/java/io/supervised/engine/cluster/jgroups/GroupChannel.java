@@ -70,7 +70,7 @@ public final class GroupChannel {
   }
 
   /**
-   * Omits the socket failure detector under TLS, because its connections cannot be encrypted. Any other closed connection then signals a
+   * Omits the socket failure detector for authenticated nodes, because its connections cannot be authenticated. Any other closed connection then signals a
    * failure.
    */
   private static FixedStack protocols(String stack, NodeSocketFactory sockets) throws IOException {

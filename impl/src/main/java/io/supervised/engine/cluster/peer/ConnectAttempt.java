@@ -86,7 +86,8 @@ record ConnectAttempt(
 
   private static ConnectAttempt closedByPeer(NodeSocketFactory sockets) {
     return sockets.isSecure()
-        ? distrusted("it closed the connection, probably because it does not use TLS")
+        ? distrusted(
+            "it closed the connection, probably because it has no credentials of this kind")
         : without(Outcome.FOREIGN);
   }
 

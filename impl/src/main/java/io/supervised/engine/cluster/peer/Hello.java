@@ -28,6 +28,11 @@ record Hello(String cluster, int wire, NodeId node, Address address) {
   }
 
   void writeTo(DataOutputStream out) throws IOException {
+    out.write(toBytes());
+    out.flush();
+  }
+
+  byte[] toBytes() {
     WireOutput fields = new WireOutput();
     fields.writeInt(MAGIC);
     fields.writeInt(wire);
@@ -35,8 +40,7 @@ record Hello(String cluster, int wire, NodeId node, Address address) {
     fields.writeUuid(node.incarnation());
     fields.writeUTF(address.host());
     fields.writeInt(address.port());
-    out.write(fields.toByteArray());
-    out.flush();
+    return fields.toByteArray();
   }
 
   /** Reads a hello, and nothing of what comes after it. */

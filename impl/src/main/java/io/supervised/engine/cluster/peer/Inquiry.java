@@ -91,7 +91,7 @@ public final class Inquiry {
     write(socket, responder.answer(requester.node(), read(in)));
   }
 
-  private static Hello inquiryHello(Hello self) {
+  static Hello inquiryHello(Hello self) {
     return new Hello(self.cluster(), WIRE, self.node(), self.address());
   }
 

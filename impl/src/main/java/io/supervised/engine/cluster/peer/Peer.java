@@ -98,7 +98,7 @@ final class Peer {
     Hello hello = self.get();
     ConnectAttempt found = resolver.connect(hello, options);
     if (found.outcome() == ConnectAttempt.Outcome.FOREIGN
-        || (found.outcome() == ConnectAttempt.Outcome.DISTRUSTED && options.isOneMachine())) {
+        || found.outcome() == ConnectAttempt.Outcome.DISTRUSTED) {
       // a terminating process briefly looks like a foreign one
       found = resolver.connect(hello, options);
     }
@@ -137,6 +137,9 @@ final class Peer {
     if (!hello.cluster().equals(options.cluster())) {
       found.close();
       onForeign(begun);
+    } else if (hello.wire() == Outsiders.NOTICE) {
+      found.close();
+      warn(() -> PeerLog.LOG.distrusted(address, "it requires the generated secret of its user"));
     } else if (hello.wire() != MessageCodec.VERSION) {
       found.close();
       warn(() -> PeerLog.LOG.otherVersion(address, hello.wire(), MessageCodec.VERSION));
@@ -181,7 +184,7 @@ final class Peer {
 
   /** Warns only after several failures, because a terminating process may abort in the middle of an answer. */
   private void onDistrusted(String reason, Time begun) {
-    if (options.isOneMachine()) {
+    if (oneMachine && !Outsiders.mayBeAt(address, self.get(), options)) {
       onForeign(begun);
     }
     distrusted++;

@@ -86,7 +86,7 @@ public interface PeerLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 279,
-      value = "Mutual TLS authentication with %s failed: %s. Check that all nodes have the same"
+      value = "Authentication with %s failed: %s. Check that all nodes have the same"
           + " supervised.transport.secret, or certificates that the others trust")
   void distrusted(Address address, String reason);
 
@@ -107,6 +107,16 @@ public interface PeerLog extends BasicLogger {
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 282, value = "The node at %s authenticated with a certificate for '%s'")
   void authenticated(Address address, String name);
+
+  @Message(
+      id = 283,
+      value =
+          "This node is refused, because the node at %s has its cluster name '%s', but other credentials. If that node has"
+              + " none, as nodes of earlier releases have by default, set supervised.transport.insecure=true and no secret"
+              + " until all nodes can be stopped together. If it has the generated secret of a user, run this node as that"
+              + " user, with the same home directory and transport settings, or restart all nodes with one"
+              + " supervised.transport.secret. To run beside it, set another supervised.cluster.name")
+  StartupException otherCredentials(NodePorts node, String cluster);
 
   @Message(
       id = 1150,

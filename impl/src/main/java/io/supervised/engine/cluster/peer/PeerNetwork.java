@@ -146,6 +146,21 @@ public final class PeerNetwork implements AutoCloseable {
     return inquire(others(), () -> Map.of(Inquiry.GREETING, ""));
   }
 
+  /**
+   * Refuses this node if a node with its cluster name authenticates differently. Works before {@link #open}.
+   *
+   * @throws io.supervised.StartupException if one of the addresses has such a node
+   */
+  public void requireNoOutsider(List<Address> addresses) throws InterruptedException {
+    int found = atEach(
+            addresses,
+            address -> !address.equals(options.self()) && Outsiders.isAt(address, hello(), options))
+        .indexOf(true);
+    if (found >= 0) {
+      throw PeerLog.LOG.otherCredentials(NodePorts.of(addresses.get(found)), options.cluster());
+    }
+  }
+
   private <V> List<V> atEach(Collection<Address> addresses, Function<Address, V> action)
       throws InterruptedException {
     List<Callable<V>> tasks = addresses.stream()

@@ -43,7 +43,7 @@ public record PeerOptions(
    * Whether all nodes are on one machine. Other clusters may use the same ports there, so an untrusted listener belongs to one of
    * them. On a dedicated host, it is more likely a node of this cluster with wrong credentials.
    */
-  boolean isOneMachine() {
+  public boolean isOneMachine() {
     return lookup.isEmpty()
         && addresses.stream().allMatch(address -> address.host().equals(self.host()));
   }

@@ -12,8 +12,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 
 /**
  * Returns a connection only after its peer has authenticated, so that a client that connects and sends nothing does not block the
@@ -28,14 +26,19 @@ final class AuthenticatingServerSocket extends ServerSocket {
 
   private final BlockingQueue<Socket> authenticated = new LinkedBlockingQueue<>();
   private final Socket closedMarker = new Socket();
-  private final Supplier<SSLContext> contexts;
+  private final Connections connections;
   private final ExecutorService handshakes;
   private final Thread acceptor;
   private boolean open;
 
-  AuthenticatingServerSocket(Supplier<SSLContext> contexts, String threadPrefix) {
+  /** Creates unconnected sockets on a {@link QueueingSocketImpl}, which authenticate when a stream is first requested. */
+  interface Connections {
+    Socket create() throws IOException;
+  }
+
+  AuthenticatingServerSocket(Connections connections, String threadPrefix) {
     super(QueueingSocketImpl.listener());
-    this.contexts = contexts;
+    this.connections = connections;
     this.handshakes = ThreadPools.growing(
         MAX_CONCURRENT_HANDSHAKES, 1_000, DaemonThreads.factory(threadPrefix + "check"));
     this.acceptor = DaemonThreads.create(this::acceptAll, threadPrefix + "door");
@@ -66,7 +69,7 @@ final class AuthenticatingServerSocket extends ServerSocket {
   private void acceptAll() {
     while (!isClosed()) {
       try {
-        Socket accepted = new TlsSocket(QueueingSocketImpl.connection(), contexts.get(), false);
+        Socket accepted = connections.create();
         implAccept(accepted);
         submitHandshake(accepted);
       } catch (IOException | RuntimeException | Error failed) {

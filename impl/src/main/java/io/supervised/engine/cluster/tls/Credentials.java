@@ -7,7 +7,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** The credentials with which a node authenticates itself and verifies its peers. */
-public interface Credentials {
+public interface Credentials extends Authentication {
+
+  @Override
+  default NodeSocketFactory sockets(String node, byte[] notice) {
+    return TlsSocketFactory.of(this, node);
+  }
+
+  @Override
+  default String describeTrust() {
+    return "Messages are encrypted, and nodes authenticate with mutual TLS";
+  }
 
   /** Reads the current credentials. The result equals the previous one unless a renewal is needed. */
   Content read() throws IOException;

@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** Explains why a TLS handshake failed. */
+/** Explains why a handshake failed. */
 public final class HandshakeFailure {
 
   private HandshakeFailure() {}
 
   /** The reason why either end refused the handshake; empty if the connection merely ended or timed out. */
   public static Optional<String> reason(IOException failed) {
+    if (failed instanceof SecretHandshake.RefusedException) {
+      return Optional.of(String.valueOf(failed.getMessage()));
+    }
     if (!(failed instanceof SSLException)
         || causes(failed).anyMatch(cause -> cause instanceof SocketTimeoutException)) {
       return Optional.empty();

@@ -40,6 +40,20 @@ interface TlsLog extends BasicLogger {
   void quotedSecret(Path file);
 
   @Message(
+      id = 384,
+      value =
+          "Other users can access the file %s, whose secret lets them join this user's nodes on loopback. Stop these nodes,"
+              + " and delete the file; the next node creates a new one. Or set supervised.transport.secret")
+  StartupException exposedSecret(Path file);
+
+  @Message(
+      id = 385,
+      value =
+          "The file %s does not contain a generated secret. Stop this user's nodes on loopback, and delete the file; the"
+              + " next node creates a new one")
+  StartupException damagedSecret(Path file);
+
+  @Message(
       id = 1140,
       value =
           "The %s certificate of node '%s' is valid until %s; after that, new connections fail. Replace its files; no restart is needed")

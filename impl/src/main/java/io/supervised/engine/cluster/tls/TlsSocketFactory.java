@@ -48,7 +48,9 @@ public record TlsSocketFactory(ReloadingContext context, String node) implements
 
   @Override
   public ServerSocket gridServer() throws IOException {
-    return new AuthenticatingServerSocket(context::current, "supervised-" + node + "-proof-");
+    return new AuthenticatingServerSocket(
+        () -> new TlsSocket(QueueingSocketImpl.connection(), context.current(), false),
+        "supervised-" + node + "-proof-");
   }
 
   @Override

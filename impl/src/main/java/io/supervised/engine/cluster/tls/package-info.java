@@ -1,4 +1,4 @@
-/** Encrypted and mutually authenticated connections between nodes. */
+/** Mutually authenticated connections between nodes: with TLS, or on loopback with the secret of their user. */
 @NullMarked
 package io.supervised.engine.cluster.tls;
 

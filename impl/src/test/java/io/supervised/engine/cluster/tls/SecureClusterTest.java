@@ -112,9 +112,11 @@ class SecureClusterTest {
 
   @Test
   void clusters_with_a_secret_and_without_one_share_the_ports_of_a_machine() {
-    ClusterSupervisor open = nodes.start("open");
+    ClusterOptions other = new ClusterOptions(
+        "open-test", nodes.options().discovery(), 4, false, nodes.options().startTimeout());
+    ClusterSupervisor open = nodes.start(TestNodes.configuration(other).named("open"));
     ClusterSupervisor secure = start("secure", SECRET);
-    ClusterSupervisor late = nodes.start("late");
+    ClusterSupervisor late = nodes.start(TestNodes.configuration(other).named("late"));
     await().atMost(SOON).until(() -> open.nodes().size() == 2);
     assertThat(late.nodes()).hasSize(2);
     assertThat(secure.nodes()).hasSize(1);
