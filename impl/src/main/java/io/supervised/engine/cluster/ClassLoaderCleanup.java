@@ -14,7 +14,8 @@ import java.util.Set;
  * threads, and up to JDK 18 the thread groups that the JVM's root group refers to.
  *
  * <p>No node can start in that loader afterwards. So nothing is released unless the loader is the application's own and thus about to be
- * discarded: not the system class loader, and not one that the server shares among applications.
+ * discarded: not the system class loader, not one that the server shares among applications, and not one of Quarkus. Quarkus keeps the
+ * loader of all dependencies across live reloads, also of those with supervised beans.
  */
 final class ClassLoaderCleanup {
 
@@ -25,7 +26,9 @@ final class ClassLoaderCleanup {
 
   static void release(Set<ClassLoader> application) {
     ClassLoader ours = ClassLoaderCleanup.class.getClassLoader();
-    if (!application.contains(ours) || ours == ClassLoader.getSystemClassLoader()) {
+    if (!application.contains(ours)
+        || ours == ClassLoader.getSystemClassLoader()
+        || ours.getClass().getName().startsWith("io.quarkus.")) {
       return;
     }
     List<ThreadGroup> groups = groupsOf(ours);

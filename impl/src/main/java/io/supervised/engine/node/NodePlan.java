@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.failure.ProductClasses;
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.problem.Hazards;
 import io.supervised.engine.base.reflect.ModuleClasses;
@@ -55,14 +56,23 @@ public record NodePlan(
     return ClusterRollout.announce(configuration.placement(), beans);
   }
 
-  /** The class loaders of the application: a server may use different ones for its threads and its classes. */
+  /**
+   * The class loaders of the application: a server may use different ones for its threads and its classes. The beans of Supervised and
+   * of libraries do not count, because their loader may outlive the application.
+   */
   Set<ClassLoader> applicationLoaders() {
     Set<ClassLoader> loaders = new HashSet<>(Set.of(loader));
-    beans.stream()
-        .map(bean -> bean.type().getClassLoader())
+    calledTypes()
+        .filter(type -> !ProductClasses.contains(type.getName()))
+        .map(Class::getClassLoader)
         .filter(Objects::nonNull) // the JDK's own
         .forEach(loaders::add);
     return loaders;
+  }
+
+  private Stream<Class<?>> calledTypes() {
+    return Stream.concat(
+        beans.stream().map(SupervisedBean::type), configuration.calls().handlers().stream());
   }
 
   /** The codec for the arguments and results of bean methods and registrars. */
@@ -84,9 +94,7 @@ public record NodePlan(
   /** A codec with a size limit, which also allows further types. */
   public Codec codec(int maxBytes, FormatGate formats, Set<Type> further) {
     CallOptions options = configuration.calls();
-    List<Class<?>> types = Stream.concat(
-            beans.stream().<Class<?>>map(SupervisedBean::type), options.handlers().stream())
-        .toList();
+    List<Class<?>> types = calledTypes().toList();
     List<Class<?>> called = new ArrayList<>(types);
     called.add(Registrar.class);
     called.add(NodeOperator.class);

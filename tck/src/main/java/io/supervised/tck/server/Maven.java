@@ -76,15 +76,25 @@ public final class Maven {
     run(said -> {}, wanted, arguments);
   }
 
-  private static void run(Consumer<String> onFailure, String wanted, String... arguments) {
-    List<String> command =
-        new ArrayList<>(List.of(System.getProperty("supervised.tck.maven", "mvn"), "-q", "-B"));
+  /** Prepares a run of a certain version of Maven, whichever runs the test. */
+  static Launcher ofVersion(String version, String... arguments) {
+    Path home = ServerFiles.unpacked(
+        artifact("org.apache.maven:apache-maven:" + version + ":zip:bin"), "maven-" + version);
+    return launcher(home.resolve("bin/mvn").toString(), arguments);
+  }
+
+  private static Launcher launcher(String program, String... arguments) {
+    List<String> command = new ArrayList<>(List.of(program, "-q", "-B"));
     if (System.getProperty("supervised.tck.maven-mode", "").equals("offline=true")) {
       command.add("-o");
     }
     command.add("-Dmaven.repo.local=" + repository());
     command.addAll(List.of(arguments));
-    Launcher launcher = Launcher.program(command).in(ServerFiles.made(ServerFiles.work()));
+    return Launcher.program(command).in(ServerFiles.made(ServerFiles.work()));
+  }
+
+  private static void run(Consumer<String> onFailure, String wanted, String... arguments) {
+    Launcher launcher = launcher(System.getProperty("supervised.tck.maven", "mvn"), arguments);
     Launcher.Result maven;
     try {
       maven = launcher.run();

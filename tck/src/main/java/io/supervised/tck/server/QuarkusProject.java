@@ -1,6 +1,7 @@
 package io.supervised.tck.server;
 
 import io.supervised.faults.Folders;
+import io.supervised.launcher.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,11 @@ public final class QuarkusProject {
 
   /** The example is also tested on this version, with the BOM of the Quarkus platform. */
   static final String NEWEST_VERSION = "3.38.2";
+
+  /** Dev mode refuses Maven 3.8, with which this project can be built. */
+  private static final String MAVEN_OF_DEV_MODE = "3.9.16";
+
+  private static final Path EXAMPLE = Path.of("../examples/quarkus");
 
   private static final Pattern IN_QUARKUS =
       Pattern.compile("(jboss-logging|smallrye-|jakarta\\.|wildfly-common).*");
@@ -61,11 +67,16 @@ public final class QuarkusProject {
 
   /** Copies {@code examples/quarkus}, and replaces its dependencies on Supervised with the jars under test. */
   static QuarkusProject example(Path folder, String version, Path testKit) throws IOException {
-    Path example = Path.of("../examples/quarkus");
+    return withSources(EXAMPLE.resolve("src"), folder, version, testKit);
+  }
+
+  /** Copies the sources into a project that has the POM of the example, with the jars under test and a further one. */
+  static QuarkusProject withSources(Path sources, Path folder, String version, Path jar)
+      throws IOException {
     Folders.clear(folder);
-    ServerFiles.copy(example.resolve("src"), ServerFiles.made(folder).resolve("src"));
-    String jars = dependencies(Stream.concat(Archives.libraries().stream(), Stream.of(testKit)));
-    String pom = Files.readString(example.resolve("pom.xml"))
+    ServerFiles.copy(sources, ServerFiles.made(folder).resolve("src"));
+    String jars = dependencies(Stream.concat(Archives.libraries().stream(), Stream.of(jar)));
+    String pom = Files.readString(EXAMPLE.resolve("pom.xml"))
         .replaceAll("(?s)<dependency>\\s*<groupId>io\\.supervised<.*?</dependency>", "")
         .replaceFirst("(?<=<quarkus.version>)[^<]+", version)
         .replaceFirst(
@@ -84,6 +95,22 @@ public final class QuarkusProject {
   /** Packages the application into {@code target/quarkus-app}. */
   public void build() {
     Maven.build(pom, "-Dquarkus.analytics.disabled=true", "-Dmaven.test.skip", "package");
+  }
+
+  /** Prepares {@code mvn quarkus:dev}, which runs the application in a further process. */
+  Launcher devMode(int httpPort, int transportPort) {
+    return Maven.ofVersion(
+        MAVEN_OF_DEV_MODE,
+        "-f",
+        pom.toString(),
+        "-Ddebug=false",
+        "-Djvm.args=-XX:+UseSerialGC",
+        "-Dquarkus.analytics.disabled=true",
+        "-Dquarkus.console.enabled=false",
+        "-Dquarkus.http.host=127.0.0.1",
+        "-Dquarkus.http.port=" + httpPort,
+        "-Dsupervised.transport.port=" + transportPort,
+        "quarkus:dev");
   }
 
   /** Runs the {@code @QuarkusTest} classes of the project, and returns the folder of their reports. */
