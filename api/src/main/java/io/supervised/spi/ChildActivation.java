@@ -38,13 +38,6 @@ public interface ChildActivation {
   void removeResource(Runnable release);
 
   /**
-   * Checks whether this child or a terminated one of the same name may have saved a state.
-   *
-   * @return false only if the cluster is certain that none has
-   */
-  boolean mayHaveHadState();
-
-  /**
    * Returns when a backup was last restored into this cluster. Any state may have gone back at that time.
    *
    * @return the time, never before that of the backup; empty if no backup was restored

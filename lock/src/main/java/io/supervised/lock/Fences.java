@@ -10,14 +10,9 @@ final class Fences {
 
   private Fences() {}
 
-  /** The counter of a child without a saved state. If it was deleted with a terminated child, it continues from the clock. */
-  static long initial(Supervisor supervisor) {
-    return supervisor
-            .currentActivation()
-            .filter(ChildActivation::mayHaveHadState)
-            .isPresent()
-        ? at(Instant.now())
-        : 0;
+  /** The counter of a child without a saved state, which cannot know whether an earlier one has issued fences. */
+  static long initial() {
+    return at(Instant.now());
   }
 
   /** The next fence. It also exceeds those that were issued after a backup which has been restored. */

@@ -42,8 +42,8 @@ public final class Hold implements AutoCloseable {
 
   /**
    * Returns a number that is greater than that of every earlier hold of this lock or semaphore. The resource that a lock guards should
-   * reject a fence below the greatest it has seen. Fences can jump, so store all 64 bits. They start again from 1 only if all nodes stop
-   * and have no store.
+   * reject a fence below the greatest it has seen. Fences begin at the time in microseconds since 1970, so store all 64 bits. If the
+   * counter is lost, as in a restart of all nodes without a store, they rise provided that the clock has advanced.
    *
    * @return at least 1
    */

@@ -56,7 +56,7 @@ public class LockChild {
   /** A saved state overwrites this value. */
   @PostConstruct
   void skipDeletedFences() {
-    fence = Fences.initial(supervisor);
+    fence = Fences.initial();
   }
 
   /** Called by the previous version, which names no owner. */

@@ -65,7 +65,7 @@ public class SemaphoreChild {
   /** A saved state overwrites this value. */
   @PostConstruct
   void skipDeletedFences() {
-    fence = Fences.initial(supervisor);
+    fence = Fences.initial();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.supervised.junit.TestNode;
 import io.supervised.launcher.TimeFactor;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,9 +109,10 @@ class HoldLifecycleTest {
   }
 
   @Test
-  void fences_count_from_one_and_grow_across_terminations() throws InterruptedException {
+  void fences_begin_at_the_clock_and_grow_across_terminations() throws InterruptedException {
+    long before = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     Hold previous = locks.tryLock("stock", LONG).orElseThrow();
-    assertThat(previous.fence()).isOne();
+    assertThat(previous.fence()).isGreaterThan(before);
     for (int round = 0; round < 2; round++) {
       supervisor.terminateChild("fencedLock-stock");
       previous.close(); // saves a state before the next fence is issued

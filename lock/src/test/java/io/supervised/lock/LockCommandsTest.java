@@ -67,16 +67,19 @@ class LockCommandsTest {
     assertThat(command("locks"))
         .contains(
             "stock/eu west", node.name(), "thread " + Thread.currentThread().getName(), "since");
-    assertThat(command("explain", "fencedLock-stock/eu west", "--json")).contains("\"fence\":1");
+    assertThat(command("explain", "fencedLock-stock/eu west", "--json"))
+        .contains("\"fence\":" + stuck.fence());
     assertThat(command("unlock", "unknown")).contains("SUPV01411");
-    assertThat(command("unlock", "stock/eu west", "--fence=2")).contains("SUPV01412");
+    assertThat(command("unlock", "stock/eu west", "--fence=" + (stuck.fence() + 1)))
+        .contains("SUPV01412");
     assertThat(node.supervisor().localChildren()).isEmpty();
 
-    command("unlock", "stock/eu west", "--fence=1");
+    command("unlock", "stock/eu west", "--fence=" + stuck.fence());
     assertThat(command("locks", "--json")).contains("\"held\":0");
-    assertThat(lock("stock/eu west").fence()).isEqualTo(2);
+    assertThat(lock("stock/eu west").fence()).isEqualTo(stuck.fence() + 1);
     stuck.close();
-    assertThat(command("locks", "stock/eu west", "--json")).contains("\"fence\":2");
+    assertThat(command("locks", "stock/eu west", "--json"))
+        .contains("\"fence\":" + (stuck.fence() + 1));
   }
 
   @Test

@@ -17,7 +17,6 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.RestoreMarker;
-import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.spi.ChildActivation;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,13 +53,6 @@ record CurrentActivation(
   @Override
   public void removeResource(Runnable release) {
     live.resources().remove(release);
-  }
-
-  /** A termination leaves an empty state behind, which is purged only after the segment has written a horizon. */
-  @Override
-  public boolean mayHaveHadState() {
-    return lookup.state(child()).isPresent()
-        || !lookup.horizon(lookup.segmentOf(child())).equals(TombstoneHorizon.NONE);
   }
 
   @Override
