@@ -32,6 +32,9 @@ public interface HostedChild extends ChildContext {
   /** Whether it stops, or its stop has been announced. Unlike {@link #stopReason}, this does not count as a question of its work. */
   boolean isAboutToStop();
 
+  /** Whether its node shuts down, and leaves ticks and reminders to the next activation. A drain alone is no shutdown. */
+  boolean isNodeLeaving();
+
   /** How to treat background work that has the turn, and fails now. */
   WorkEnd workEnd();
 

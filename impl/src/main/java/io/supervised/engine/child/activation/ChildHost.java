@@ -163,9 +163,13 @@ public final class ChildHost {
     });
   }
 
-  /** From now on, a child that leaves this node does so because the node shuts down. */
+  /**
+   * From now on, a child that leaves this node does so because the node shuts down. No tick or reminder begins, because
+   * the server may already have stopped the services that it needs.
+   */
   public void beginShutdown() {
     handoffReason = StopReason.SHUTDOWN;
+    children.values().forEach(child -> child.timers().leaveQueuedRuns());
   }
 
   /** Why a child leaves this node. */

@@ -168,6 +168,11 @@ public final class LiveChild implements EntityActivation, Movable {
   }
 
   @Override
+  public boolean isNodeLeaving() {
+    return host.handoffReason() == StopReason.SHUTDOWN;
+  }
+
+  @Override
   public WorkEnd workEnd() {
     return end.workEnd();
   }

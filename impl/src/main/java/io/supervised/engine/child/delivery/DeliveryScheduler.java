@@ -106,7 +106,7 @@ public final class DeliveryScheduler {
     pollRequested.set(false);
     long now = node.clock().millis();
     Ledger ledger = replicated;
-    long nextLocal = timeOf(ledger.nextLocal());
+    long nextLocal = child.isNodeLeaving() ? PendingWork.NEVER : timeOf(ledger.nextLocal());
     long nextRetry = timeOf(ledger.backlog().heads(Attempts.RELEASED + 1).findFirst());
     boolean remind = nextLocal <= now;
     boolean retry = nextRetry <= now;
@@ -232,7 +232,7 @@ public final class DeliveryScheduler {
     var unused = node.threads.trySchedule(task, Backoff.FAILURE.millis());
   }
 
-  /** Gives up the entries of a child that another caller has terminated, after a last attempt for the messages. */
+  /** Gives up the entries of a child that another caller has terminated. Messages remain only for an operator, and get a last attempt. */
   void drain(Backlog removed) {
     relay.drain(removed);
     if (removed.size() > removed.outgoing()) {

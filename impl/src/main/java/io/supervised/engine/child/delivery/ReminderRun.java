@@ -66,7 +66,7 @@ record ReminderRun(
   public void perform(Instance instance) {
     Optional<PendingMessage> due =
         ledger.current().nextLocal().filter(entry -> entry.nextAttempt() <= now());
-    if (due.isEmpty() || child.isStoreRefusing()) {
+    if (due.isEmpty() || child.isStoreRefusing() || child.isNodeLeaving()) {
       done.accept(false);
     } else {
       child.runInContext(() -> fire(due.get()));

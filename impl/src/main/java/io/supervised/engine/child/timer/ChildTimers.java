@@ -55,10 +55,12 @@ public final class ChildTimers {
     Map<String, TimerEntry> byName = new HashMap<>();
     for (TimedMethod each : child.bean().timers()) {
       String name = each.method().getName();
-      long first = jobs.clock.nanoTime() + each.initialDelay().toNanos();
+      OwedRun owed = new OwedRun(child, name);
+      long first =
+          jobs.clock.nanoTime() + (owed.exists() ? 0 : each.initialDelay().toNanos());
       byName.put(
           name,
-          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN)
+          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN, owed)
               .scheduleAt(child.plan().schedule().due().getOrDefault(name, first)));
     }
     periodic = Map.copyOf(byName);
@@ -69,6 +71,11 @@ public final class ChildTimers {
     if (stopped) {
       end();
     }
+  }
+
+  /** Leaves the runs that wait for their turn to the next activation, because the node is leaving. */
+  public void leaveQueuedRuns() {
+    periodic.values().stream().filter(TimerEntry::isQueued).forEach(TimerEntry::leaveToSuccessor);
   }
 
   /** When an {@code @Every} method is due; empty while it runs or waits for its turn. */
@@ -252,12 +259,19 @@ public final class ChildTimers {
     private final Work work;
     private final Source source;
     private final @Nullable Duration period;
+    private final @Nullable OwedRun owed;
     private @Nullable ScheduledFuture<?> next;
     private long dueNanos;
     private boolean waiting; // for its time, and not yet for its turn
+    private volatile boolean queued; // for its turn
     private boolean cancelled;
 
     TimerEntry(Work work, @Nullable Duration period, Source source) {
+      this(work, period, source, null);
+    }
+
+    TimerEntry(Work work, @Nullable Duration period, Source source, @Nullable OwedRun owed) {
+      this.owed = owed;
       this.work = work;
       this.period = period;
       this.source = source;
@@ -304,8 +318,29 @@ public final class ChildTimers {
     }
 
     private void fire() {
-      if (takeTurn()) {
+      if (!takeTurn()) {
+        return;
+      }
+      queued = true; // first: a node that begins to leave sets its flag and then reads this one
+      if (isForSuccessor()) {
+        leaveToSuccessor();
+      } else {
         child.enqueue(this);
+      }
+    }
+
+    private boolean isQueued() {
+      return queued;
+    }
+
+    /** A single task or an event still runs on a leaving node, because no successor would know of it. */
+    private boolean isForSuccessor() {
+      return period != null && source != Source.ENGINE && child.isNodeLeaving();
+    }
+
+    private void leaveToSuccessor() {
+      if (owed != null) {
+        owed.record(jobs.clock.instant());
       }
     }
 
@@ -361,8 +396,14 @@ public final class ChildTimers {
 
     @Override
     public void perform(Instance instance) {
+      queued = false;
       if (isCancelled()) {
         return;
+      } else if (isForSuccessor()) {
+        leaveToSuccessor();
+        return;
+      } else if (owed != null) {
+        owed.settle();
       }
       boolean isOver = runner().execute(work, instance);
       if (period == null) {
@@ -384,6 +425,7 @@ public final class ChildTimers {
     /** A periodic run is skipped, unless it has only met the stop of its child or precedes the creation of its entity. */
     @Override
     public void refuse(Refusal reason) {
+      queued = false;
       if (period == null) {
         scheduleAfter(Duration.ofMillis(Backoff.BUSY.millis()));
       } else if (child.isAboutToStop() || reason == Refusal.NO_SUCH_CHILD) {

@@ -130,7 +130,9 @@ final class CronTimer implements Delivery {
 
   private void checkDue() {
     runOrRetry(() -> {
-      if (isDue()) {
+      if (isDue() && child.isNodeLeaving()) {
+        recordWaitingTick();
+      } else if (isDue()) {
         if (!child.isTurnFree()) { // otherwise the write that precedes the run is the only one
           recordWaitingTick();
         }
@@ -174,6 +176,9 @@ final class CronTimer implements Delivery {
   private void performIfDue(Instance instance) {
     if (!isDue()) {
       waitForNext();
+      return;
+    } else if (child.isNodeLeaving()) {
+      recordWaitingTick();
       return;
     }
     Instant now = clock.instant();

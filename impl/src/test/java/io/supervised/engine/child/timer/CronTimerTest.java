@@ -12,6 +12,7 @@ import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.JobPause;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TickSchedule;
+import io.supervised.engine.child.bean.TimedMethod;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,6 +123,24 @@ class CronTimerTest {
     try (ChildFixture fixture = started(LATE, Missed.SKIP, ticks)) {
       advance(ALMOST_AN_HOUR, fixture);
       assertThat(runs).isEmpty();
+    }
+  }
+
+  @Test
+  void a_periodic_run_that_a_leaving_node_has_recorded_is_due_until_it_has_begun() {
+    Instant due = time.instant().minus(Duration.ofDays(1));
+    SupervisedBean bean = SupervisedBean.of(
+            "bean", CronBean.class, InstanceFactory.of(() -> new CronBean(runs, time)))
+        .withSchedules(List.of(new TimedMethod(method(), Duration.ofHours(1))), List.of());
+    for (Instant begun : List.of(due.minusSeconds(1), due)) {
+      runs.clear();
+      try (ChildFixture fixture =
+          new ChildFixture(bean, Map.of("tick#due", due, "tick#begun", begun), time)) {
+        fixture.start();
+        await().atMost(SOON).until(time::hasPendingTasks);
+        advance(ONE_MINUTE, fixture);
+        assertThat(runs).hasSize(begun.equals(due) ? 0 : 1);
+      }
     }
   }
 
