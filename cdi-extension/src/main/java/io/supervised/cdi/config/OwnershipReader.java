@@ -144,7 +144,11 @@ final class OwnershipReader {
         database.isPresent() ? keys.choice(key, "jdbc", "none") : keys.choice(key, "none", "jdbc");
     String name = keys.raw(DATA_SOURCE).or(() -> database).orElse("");
     return kind.equals("jdbc")
-        ? Optional.of(new JdbcTieBreaker(() -> dataSources.find(name), cluster, lease))
+        ? Optional.of(new JdbcTieBreaker(
+            () -> dataSources.find(name),
+            cluster,
+            lease,
+            keys.flag(TransportReader.ALLOW_IN_PROCESS, false)))
         : Optional.empty();
   }
 }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Reads {@code supervised.transport.*}. */
 public final class TransportReader {
 
+  static final String ALLOW_IN_PROCESS = "supervised.allow-in-process-database";
   static final String DATA_SOURCE = "supervised.transport.data-source";
   static final String TOLERANCE = "supervised.transport.outage-tolerance";
 
@@ -55,10 +56,14 @@ public final class TransportReader {
     Optional<String> bind = keys.raw(BIND);
     Optional<String> service = keys.text(DNS, "a host name", SERVICE.asMatchPredicate());
     boolean insecure = keys.flag(INSECURE, false);
+    boolean mayBeInProcess = keys.flag(ALLOW_IN_PROCESS, false);
     Optional<String> source = keys.dataSource(DATA_SOURCE);
     if (source.isPresent()) {
       return database(
-          new JdbcNodeTable(() -> dataSources.find(source.get()), cluster), bind, port, insecure);
+          new JdbcNodeTable(() -> dataSources.find(source.get()), cluster, mayBeInProcess),
+          bind,
+          port,
+          insecure);
     }
     if (keys.raw(DATA_SOURCE).isEmpty()) {
       keys.raw(TOLERANCE)

@@ -29,10 +29,16 @@ public final class JdbcDatabase implements SharedDatabase {
   private final RoleTables tables;
   private final TransactionRunner transactions;
   private final Optional<TransactionRunner.Work<Boolean>> soleCopy;
+  private final boolean mayBeInProcess;
 
-  /** The supplier is asked for each connection. */
+  /** The supplier is asked for each connection. The database may run in this process. */
   public JdbcDatabase(DatabaseRole role, Supplier<DataSource> dataSource) {
-    this(role, dataSource, Optional.empty());
+    this(role, dataSource, true);
+  }
+
+  /** Unless {@code mayBeInProcess}, {@link #prepare} refuses a database that runs in this process. */
+  public JdbcDatabase(DatabaseRole role, Supplier<DataSource> dataSource, boolean mayBeInProcess) {
+    this(role, dataSource, Optional.empty(), mayBeInProcess);
   }
 
   /** {@code soleCopy} implements {@link #isSoleCopy}; it is empty for a database that never has the only copy. */
@@ -40,6 +46,15 @@ public final class JdbcDatabase implements SharedDatabase {
       DatabaseRole role,
       Supplier<DataSource> dataSource,
       Optional<TransactionRunner.Work<Boolean>> soleCopy) {
+    this(role, dataSource, soleCopy, true);
+  }
+
+  private JdbcDatabase(
+      DatabaseRole role,
+      Supplier<DataSource> dataSource,
+      Optional<TransactionRunner.Work<Boolean>> soleCopy,
+      boolean mayBeInProcess) {
+    this.mayBeInProcess = mayBeInProcess;
     this.soleCopy = soleCopy;
     this.role = role;
     this.tables = RoleTables.of(role);
@@ -59,8 +74,8 @@ public final class JdbcDatabase implements SharedDatabase {
       if (!dialect.isTested() && reported.add(product)) {
         JdbcLog.LOG.untested(product, dialect, JdbcLog.LOG.untestedLacks());
       }
-      if (isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
-        JdbcLog.LOG.inProcess(role.key(), product);
+      if (!mayBeInProcess && isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
+        throw JdbcLog.LOG.inProcess(role.key(), product);
       }
       List<UnusableTable> unusable = new ArrayList<>();
       for (TableDefinition table : tables.all()) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.jdbc;
 
+import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
@@ -14,13 +15,13 @@ public interface JdbcLog extends BasicLogger {
   JdbcLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), JdbcLog.class, "io.supervised.store");
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 4501,
-      value = "The data source of %s is an in-process %s database, which nodes in other"
-          + " processes cannot share. Each process may form a cluster of its own and run the same"
-          + " children. Use a database server, except in tests")
-  void inProcess(String key, String product);
+      value = "The node does not start, because the data source of %s is an in-process %s database."
+          + " Nodes in other processes cannot share it, so each would run the same children. Use a"
+          + " database server. If all nodes run in this process, as in a test, set"
+          + " supervised.allow-in-process-database=true")
+  StartupException inProcess(String key, String product);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

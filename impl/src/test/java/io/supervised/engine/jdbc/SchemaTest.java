@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.StartupException;
 import io.supervised.engine.admin.cli.CheckStoreCommandTest;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.base.database.DatabaseRole;
@@ -188,15 +189,17 @@ class SchemaTest {
     }
   }
 
-  @Test
-  void an_in_process_database_gets_a_warning() {
-    LogCapture log = new LogCapture("io.supervised.store");
-    try {
-      SchemaCheck.run(List.of(new JdbcDatabase(DatabaseRole.STORE, database::source)), "schema");
-      assertThat(log.with("SUPV04501")).isNotEmpty();
-    } finally {
-      log.close();
-    }
+  @ParameterizedTest
+  @EnumSource(names = {"DISCOVERY", "TIE_BREAKER"})
+  void an_in_process_database_is_refused_unless_it_is_allowed(DatabaseRole role) {
+    assertThatThrownBy(() ->
+            SchemaCheck.run(List.of(new JdbcDatabase(role, database::source, false)), "schema"))
+        .isInstanceOf(StartupException.class)
+        .hasMessageContainingAll("SUPV04501", role.key());
+
+    assertThatCode(() ->
+            SchemaCheck.run(List.of(new JdbcDatabase(role, database::source, true)), "schema"))
+        .doesNotThrowAnyException();
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.supervised.engine.base.database;
 
+import io.supervised.StartupException;
 import io.supervised.engine.base.database.SharedDatabase.UnusableTable;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.Waits;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -20,9 +22,9 @@ public final class SchemaCheck {
   private SchemaCheck() {}
 
   /**
-   * Creates the missing tables. Waits for the tie-breaker's database only if the start fails anyway.
+   * Creates the missing tables. A database that does not answer within the limit is left unchecked.
    *
-   * @throws io.supervised.StartupException if a required table can neither be read nor created
+   * @throws StartupException if a required table can neither be read nor created, or a database is refused
    */
   public static void run(List<SharedDatabase> databases, String threadName) {
     Map<DatabaseRole, CompletableFuture<List<UnusableTable>>> results = new LinkedHashMap<>();
@@ -34,13 +36,13 @@ public final class SchemaCheck {
               () -> prepare(database, untested),
               task -> DaemonThreads.create(task, threadName).start()));
     }
+    List<UnusableTable> unusable =
+        results.values().stream().flatMap(result -> await(result).stream()).toList();
     if (results.entrySet().stream()
-        .allMatch(result ->
-            !result.getKey().isRequired() || Waits.join(result.getValue()).isEmpty())) {
+        .allMatch(
+            result -> !result.getKey().isRequired() || await(result.getValue()).isEmpty())) {
       return;
     }
-    List<UnusableTable> unusable =
-        results.values().stream().flatMap(result -> Waits.join(result).stream()).toList();
     throw DatabaseLog.LOG.unusableTables(
         unusable.stream().map(UnusableTable::name).collect(Collectors.joining(", ")),
         unusable.get(0).dialect(),
@@ -49,9 +51,19 @@ public final class SchemaCheck {
             .collect(Collectors.joining()));
   }
 
+  private static List<UnusableTable> await(CompletableFuture<List<UnusableTable>> result) {
+    try {
+      return Waits.join(result);
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof StartupException refused ? refused : failed;
+    }
+  }
+
   private static List<UnusableTable> prepare(SharedDatabase database, Set<String> untested) {
     try {
       return database.prepare(LIMIT, untested);
+    } catch (StartupException refused) {
+      throw refused;
     } catch (Exception unreachable) {
       // the store, discovery and the tie-breaker each report an outage when they start
       DatabaseLog.LOG.debugf(

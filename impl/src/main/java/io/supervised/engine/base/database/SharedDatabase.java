@@ -16,9 +16,10 @@ public interface SharedDatabase {
   DatabaseRole role();
 
   /**
-   * Creates the missing tables, and returns those that remain unusable. Warns if the database is in this process, is untested, or limits states.
+   * Creates the missing tables, and returns those that remain unusable. Warns if the database is untested, or limits states.
    *
    * @param reported the untested products of which the node has warned, shared by all roles
+   * @throws io.supervised.StartupException if the database is in this process, and must not be
    */
   List<UnusableTable> prepare(Duration limit, Set<String> reported) throws Exception;
 

@@ -38,14 +38,20 @@ public final class JdbcTieBreaker implements TieBreaker {
   private final Duration limit;
 
   /**
-   * Creates the tie-breaker of a cluster.
+   * Creates the tie-breaker of a cluster, whose database may run in this process.
    *
    * @param dataSource is asked for each connection
    * @param limit how long an answer may take, from the connection on
    */
   public JdbcTieBreaker(Supplier<DataSource> dataSource, String cluster, Duration limit) {
+    this(dataSource, cluster, limit, true);
+  }
+
+  /** Unless {@code mayBeInProcess}, a database in this process fails the start of the node. */
+  public JdbcTieBreaker(
+      Supplier<DataSource> dataSource, String cluster, Duration limit, boolean mayBeInProcess) {
     this.transactions = new TransactionRunner(dataSource, Tables.TIE_BREAKER);
-    this.database = new JdbcDatabase(DatabaseRole.TIE_BREAKER, dataSource);
+    this.database = new JdbcDatabase(DatabaseRole.TIE_BREAKER, dataSource, mayBeInProcess);
     this.table = new TieBreakerTable(cluster);
     this.limit = limit;
   }
