@@ -63,7 +63,7 @@ final class ModuleStarts {
       Collection<Class<?>> supervised,
       Optional<Type> startup) {
     ApplicationContexts contexts = runtime.contexts();
-    contexts.findModules(application, supervised);
+    contexts.findModules(application, supervised, event::addDefinitionError);
     if (contexts.isEar()) {
       for (Class<?> bean : archives.values()) {
         event.addObserverMethod(new ForwardingObserver<>(

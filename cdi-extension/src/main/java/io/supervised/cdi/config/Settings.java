@@ -32,6 +32,11 @@ public interface Settings {
     return "The configuration";
   }
 
+  /** The system properties and the variables of the environment. */
+  static Settings ofSystem() {
+    return new SystemSettings();
+  }
+
   /** The settings of the application with this class loader. */
   static Settings of(ClassLoader application) {
     return MicroProfileSettings.find(application).orElseGet(SystemSettings::new);

@@ -1,19 +1,16 @@
 package io.supervised.cdi.server;
 
-import static java.util.stream.Collectors.toCollection;
-
 import io.supervised.cdi.log.ExtensionLog;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,27 +37,30 @@ public final class ApplicationContexts implements Executor {
   @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
   private final ThreadLocal<@Nullable Boolean> applied = new ThreadLocal<>();
 
-  /** Finds the modules, if this thread deploys an EAR. Warns if that fails, and the beans are in several of them, and of their ignored settings. */
-  public void findModules(ClassLoader application, Collection<Class<?>> supervised) {
-    Set<ClassLoader> loaders =
-        supervised.stream().map(Class::getClassLoader).collect(toCollection(HashSet::new));
+  /**
+   * Finds the modules, if this thread deploys an EAR.
+   *
+   * @param refusals gets an error for each module whose settings or resources would be ignored
+   */
+  public void findModules(
+      ClassLoader application, Collection<Class<?>> supervised, Consumer<Throwable> refusals) {
+    Optional<List<EarModule>> listed;
+    Throwable failure = null;
     try {
-      useModules(EarModule.allOf(application, supervised), supervised);
-      loaders.remove(ApplicationContexts.class.getClassLoader());
-      if (!isEar() && loaders.size() > 1) {
-        ServerLog.LOG.modulesUnknown(null);
-      }
+      listed = EarModule.allOf(application, supervised, refusals);
+      useModules(listed.orElse(List.of()), supervised);
     } catch (RuntimeException | LinkageError otherRelease) {
-      if (loaders.size() > 1) {
-        ServerLog.LOG.modulesUnknown(otherRelease);
-      } else {
-        ServerLog.LOG.debug(
-            "The server does not list the modules of the application", otherRelease);
-      }
+      ServerLog.LOG.debug("The server does not list the modules of the application", otherRelease);
+      listed = Optional.empty();
+      failure = otherRelease;
     }
-    ModuleSettings.ignored(
-            application, ear.modules().stream().map(ModuleContexts::module).toList())
-        .forEach(ServerLog.LOG::settingsIgnored);
+    List<EarModule> modules = listed.orElseGet(() -> HiddenModules.of(supervised));
+    if (listed.isEmpty() && modules.size() > 1) {
+      refusals.accept(
+          ServerLog.LOG.modulesUnknown(modules.stream().map(EarModule::name).toList(), failure));
+    }
+    ModuleSettings.ignored(application, modules)
+        .forEach((module, keys) -> refusals.accept(ServerLog.LOG.settingsIgnored(module, keys)));
   }
 
   void useModules(List<EarModule> modules, Collection<Class<?>> supervised) {

@@ -2,8 +2,10 @@ package io.supervised.cdi.server;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -40,19 +42,21 @@ record EarModule(
   }
 
   /**
-   * The modules of the EAR that this thread deploys; none for another application, or on an unknown server.
+   * The modules of the EAR that this thread deploys; none for another application. Empty on an unknown server.
    *
+   * @param refusals gets the reasons why the supervised beans of a module cannot run
    * @throws IllegalStateException if the internals of the server have changed
    */
-  static List<EarModule> allOf(ClassLoader application, Collection<Class<?>> supervised) {
+  static Optional<List<EarModule>> allOf(
+      ClassLoader application, Collection<Class<?>> supervised, Consumer<Throwable> refusals) {
     if (WildFlyServices.isServerOf(application)) {
-      return new WildFlyDeployment(application).modules();
+      return Optional.of(new WildFlyDeployment(application).modules());
     } else if (LibertyModules.isServerOf(application)) {
-      return LibertyModules.current();
+      return Optional.of(LibertyModules.current());
     }
     return GlassFishModules.isServerOf(application)
-        ? GlassFishModules.current(application, supervised)
-        : List.of();
+        ? Optional.of(GlassFishModules.current(application, supervised, refusals))
+        : Optional.empty();
   }
 
   boolean has(Class<?> type) {

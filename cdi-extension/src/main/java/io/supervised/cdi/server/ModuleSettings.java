@@ -1,6 +1,7 @@
 package io.supervised.cdi.server;
 
 import io.supervised.cdi.config.Settings;
+import io.supervised.engine.base.reflect.Reflection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -27,7 +28,7 @@ final class ModuleSettings {
 
   private ModuleSettings() {}
 
-  /** The keys by module, except those for which the node has the same value. */
+  /** The keys by module, except those that would make no difference, and those of a module with a node of its own. */
   static Map<String, Set<String>> ignored(ClassLoader application, List<EarModule> modules) {
     Map<String, Set<String>> ignored = new TreeMap<>();
     Set<String> seen = new HashSet<>();
@@ -36,13 +37,19 @@ final class ModuleSettings {
         modules.stream().anyMatch(module -> module.web() && module.loader() == application);
     ClassLoader ear = ofWar ? ModuleSettings.class.getClassLoader() : application;
     // A WAR also sees the files of the EJB jars.
-    for (EarModule module :
-        modules.stream().sorted(Comparator.comparing(EarModule::web)).toList()) {
+    for (EarModule module : modules.stream()
+        .filter(ModuleSettings::sharesNode)
+        .sorted(Comparator.comparing(EarModule::web))
+        .toList()) {
       try {
-        Collections.list(ear.getResources(FILE)).forEach(file -> seen.add(file.toString()));
+        Set<Map.Entry<Object, Object>> shared = new HashSet<>();
+        for (URL file : Collections.list(ear.getResources(FILE))) {
+          seen.add(file.toString());
+          shared.addAll(read(file).entrySet());
+        }
         for (URL file : Collections.list(module.loader().getResources(FILE))) {
           if (seen.add(file.toString())) {
-            for (String key : differing(file, application)) {
+            for (String key : differing(read(file), shared, application)) {
               ignored.computeIfAbsent(module.name(), name -> new TreeSet<>()).add(key);
             }
           }
@@ -54,17 +61,31 @@ final class ModuleSettings {
     return ignored;
   }
 
-  private static List<String> differing(URL file, ClassLoader application) throws IOException {
-    Properties own = new Properties();
-    URLConnection connection = file.openConnection();
-    connection.setUseCaches(false); // a cached jar would stay open after the undeployment
-    try (InputStream in = connection.getInputStream()) {
-      own.load(in);
-    }
+  private static boolean sharesNode(EarModule module) {
+    return Reflection.findClass(ModuleSettings.class.getName(), module.loader())
+        .filter(copy -> copy != ModuleSettings.class)
+        .isEmpty();
+  }
+
+  /** A system property or a variable would override the file of a plain WAR too. */
+  private static List<String> differing(
+      Properties own, Set<Map.Entry<Object, Object>> shared, ClassLoader application) {
     Settings node = Settings.of(application);
     return own.stringPropertyNames().stream()
         .filter(KEY.asMatchPredicate())
+        .filter(key -> !shared.contains(Map.<Object, Object>entry(key, own.getProperty(key))))
         .filter(key -> !node.value(key).equals(Optional.of(own.getProperty(key))))
+        .filter(key -> Settings.ofSystem().value(key).isEmpty())
         .toList();
+  }
+
+  private static Properties read(URL file) throws IOException {
+    Properties settings = new Properties();
+    URLConnection connection = file.openConnection();
+    connection.setUseCaches(false); // a cached jar would stay open after the undeployment
+    try (InputStream in = connection.getInputStream()) {
+      settings.load(in);
+    }
+    return settings;
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.cdi.server;
 
 import io.supervised.StartupException;
+import jakarta.enterprise.inject.spi.DefinitionException;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Set;
@@ -50,13 +51,12 @@ interface ServerLog extends BasicLogger {
           "The supervised beans of the EAR's libraries run with the JNDI names and the configuration of the module %s: %s")
   void librariesRunIn(String module, List<String> beans);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7024,
       value =
-          "The supervised beans have several class loaders, but this server does not reveal their modules. All children"
-              + " get the JNDI names and the configuration of the module that starts first. Keep all supervised beans in one module")
-  void modulesUnknown(@Cause @Nullable Throwable cause);
+          "Several modules have supervised beans, but this server does not reveal its modules: %s. All children would"
+              + " get the JNDI names and the configuration of the module that starts first. Move the supervised beans into one module")
+  DefinitionException modulesUnknown(List<String> modules, @Cause @Nullable Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -66,14 +66,13 @@ interface ServerLog extends BasicLogger {
               + " set the system property fish.payara.ear-combined-cdi-deployment=true")
   void containerForEachWar(String application);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7026,
       value =
-          "This server gives the JNDI names and persistence units of %s only to its session beans, so its supervised"
-              + " beans run like those of a library, in a WAR of the EAR. Define their persistence units in a jar of the lib folder, and look"
-              + " up names in java:app or java:global")
-  void ejbJarIsLibrary(String jar);
+          "This server gives the resources in %2$s of %1$s only to its session beans, so its supervised beans would get"
+              + " those of a WAR. Move these beans to a WAR, or move the persistence units to a jar of the lib folder and the"
+              + " JNDI names to java:app in application.xml")
+  DefinitionException ejbResourcesIgnored(String jar, List<String> descriptors);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -83,13 +82,12 @@ interface ServerLog extends BasicLogger {
               + " started. Call them from a servlet listener of that module, or later")
   void notBoundEarly(String module, @Cause Throwable cause);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7028,
       value =
-          "The node ignores these settings of the module %s, because it belongs to the whole EAR: %s. Move them to"
+          "The node would ignore these settings of the module %s, because it belongs to the whole EAR: %s. Move them to"
               + " META-INF/microprofile-config.properties in a jar of the lib folder, or to the server's configuration")
-  void settingsIgnored(String module, Set<String> keys);
+  DefinitionException settingsIgnored(String module, Set<String> keys);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -21,21 +21,27 @@ class ModuleSettingsTest {
             folder.resolve("lib"),
             getClass().getClassLoader(),
             "supervised.same=1",
-            "supervised.other=${unset:1}");
+            "supervised.other=${unset:1}",
+            "%test.supervised.copied=${unset:1}");
         URLClassLoader jar = loader(folder.resolve("jar"), ear, "%prod.supervised.own=1");
         URLClassLoader war = loader(
             folder.resolve("war"),
             jar,
             "supervised.same=1",
             "supervised.other=2",
+            "%test.supervised.copied=${unset:1}",
+            "supervised.overridden=1",
             "shop.supervised.size=3")) {
       List<EarModule> modules = List.of(
           new EarModule("shop.war", true, war, type -> true, Runnable::run),
           new EarModule("stock.jar", false, jar, type -> true, Runnable::run));
 
+      System.setProperty("supervised.overridden", "2");
       assertThat(ModuleSettings.ignored(ear, modules))
           .isEqualTo(Map.of(
               "shop.war", Set.of("supervised.other"), "stock.jar", Set.of("%prod.supervised.own")));
+    } finally {
+      System.clearProperty("supervised.overridden");
     }
   }
 

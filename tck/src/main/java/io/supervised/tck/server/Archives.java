@@ -137,9 +137,18 @@ public final class Archives {
       out.add("META-INF/application.xml", APPLICATION_XML.replace("NAME", name).getBytes(UTF_8));
       addAll(List.of(war(name, List.of())), "", out);
       addAll(libraries, "lib/", out);
-      addAll(List.of(library(NO_BEANS_XML)), "lib/", out);
+      addAll(List.of(library(NO_BEANS_XML), settingsJar(name)), "lib/", out);
     }
     return ear;
+  }
+
+  /** The node of an EAR accepts the settings of a WAR only if it has the same ones. */
+  private Path settingsJar(String name) throws IOException {
+    Path jar = folder.resolve("settings.jar");
+    try (JarFileWriter out = new JarFileWriter(jar)) {
+      out.add("META-INF/microprofile-config.properties", settings(name));
+    }
+    return jar;
   }
 
   static void addAll(List<Path> files, String prefix, JarFileWriter out) throws IOException {

@@ -81,7 +81,12 @@ final class ModuleArchives {
 
   /** Two WARs, an EJB jar and a library. */
   Path ear() throws IOException {
-    return ear("modules", List.of(StockChild.class), List.of(ShopChild.class));
+    return ear("modules", List.of(StockChild.class), List.of(ShopChild.class), false);
+  }
+
+  /** The same, with settings in the WARs and a persistence unit in the EJB jar on every server. */
+  Path earWithIgnoredParts() throws IOException {
+    return ear("ignored", List.of(StockChild.class), List.of(ShopChild.class), true);
   }
 
   /** The same, with components that call children during the start. */
@@ -89,7 +94,8 @@ final class ModuleArchives {
     return ear(
         inOrder ? "ordered" : "early",
         List.of(StockChild.class, Opening.class),
-        List.of(ShopChild.class, ShopListener.class));
+        List.of(ShopChild.class, ShopListener.class),
+        false);
   }
 
   /** Those components in a plain WAR. */
@@ -110,7 +116,10 @@ final class ModuleArchives {
     return war;
   }
 
-  private Path ear(String name, List<Class<?>> stock, List<Class<?>> shop) throws IOException {
+  private Path ear(String name, List<Class<?>> stock, List<Class<?>> shop, boolean withIgnored)
+      throws IOException {
+    // A WAR also sees the file of the EJB jar.
+    String settings = "config_ordinal=110" + (withIgnored ? "\nsupervised.cluster.name=other" : "");
     Path ear = folder.resolve(name + ".ear");
     try (JarFileWriter out = new JarFileWriter(ear)) {
       Archives.add(
@@ -118,7 +127,10 @@ final class ModuleArchives {
           APPLICATION_XML.replace("NAME", name).replace("IN_ORDER", String.valueOf(inOrder)),
           out);
       Archives.addAll(
-          List.of(ejbJar(stock), war("shop", shop), war("office", List.of(OfficeChild.class))),
+          List.of(
+              ejbJar(stock, !inOrder && (withIgnored || !onlyWars)),
+              war("shop", shop, settings),
+              war("office", List.of(OfficeChild.class), settings)),
           "",
           out);
       Archives.addAll(List.of(library(name)), "lib/", out);
@@ -145,11 +157,11 @@ final class ModuleArchives {
     return jar;
   }
 
-  private Path ejbJar(List<Class<?>> packages) throws IOException {
+  private Path ejbJar(List<Class<?>> packages, boolean withUnit) throws IOException {
     Path jar = folder.resolve("stock.jar");
     try (JarFileWriter out = new JarFileWriter(jar)) {
       Archives.add("META-INF/beans.xml", BEANS_XML, out);
-      if (!inOrder) {
+      if (withUnit) {
         addUnit(out, "", "stock");
       }
       Archives.add(CONFIG, "module=stock", out);
@@ -159,11 +171,10 @@ final class ModuleArchives {
     return jar;
   }
 
-  private Path war(String name, List<Class<?>> packages) throws IOException {
+  private Path war(String name, List<Class<?>> packages, String settings) throws IOException {
     Path war = folder.resolve(name + ".war");
     try (JarFileWriter out = new JarFileWriter(war)) {
-      // A WAR also sees the file of the EJB jar. The node must report the setting as ignored.
-      describeWar(out, name, "config_ordinal=110\nsupervised.cluster.name=ignored");
+      describeWar(out, name, settings);
       addPackages(out, CLASSES, packages);
     }
     return war;

@@ -35,16 +35,13 @@ final class Lifetimes {
   }
 
   /** No probe has lacked anything, and no child has failed to start. */
-  static void assertNoFailure(Server server, List<ServerNode> nodes) throws IOException {
+  static void assertNoFailure(List<ServerNode> nodes) throws IOException {
     for (ServerNode node : nodes) {
       assertThat(node.logbook().stream()
               .filter(line -> line.contains("failed") && !ModuleScenario.isOwn(line)))
           .as("the probes of %s", node.name())
           .isEmpty();
-      assertThat(node.said()
-              .lines()
-              .filter(line ->
-                  line.contains("SUPV00150") && !ModuleScenario.isOfHiddenModule(server, line)))
+      assertThat(node.said().lines().filter(line -> line.contains("SUPV00150")))
           .as("the log of %s", node.name())
           .isEmpty();
     }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 record ModuleScenario(ServerCluster cluster, Server server) {
 
   private static final Pattern STEP = Pattern.compile("^(library|stock|shop|office|early): ");
-  private static final Pattern CHILD_OF_A_MODULE = Pattern.compile("'(stock|shop|office)Child'");
   private static final String BLOCKABLE = "early: session bean of a child";
 
   /** Work that runs before its WAR has started may lack the names of that module, but never gets those of another. */
@@ -28,12 +27,6 @@ record ModuleScenario(ServerCluster cluster, Server server) {
     return STEP.matcher(line).find();
   }
 
-  /** Whether a line of the log is about a child that may lack its resources, because the server does not reveal its module. */
-  static boolean isOfHiddenModule(Server server, String line) {
-    return server.limits().containsKey(Check.MODULES)
-        && CHILD_OF_A_MODULE.matcher(line).find();
-  }
-
   /** The children run on one node, are called from another, and continue there with their states. */
   void failOver(ServerNode first, ServerNode second) throws IOException {
     long ports = Ports.open(cluster.transportPort());
@@ -41,9 +34,6 @@ record ModuleScenario(ServerCluster cluster, Server server) {
     try (Deployed leaving = new Deployed(cluster, first, ear)) {
       leaving.awaitChildren("start", "timer"); // no request has started the node
       leaving.assertVisit(1);
-      assertThat(first.said())
-          .containsPattern("SUPV07028.*office.war")
-          .containsPattern("SUPV07028.*shop.war.*supervised.cluster.name");
       try (Deployed staying = new Deployed(cluster, second, ear)) {
         staying.await(List.of("shop: node event"));
         staying.assertVisit(2);
@@ -71,13 +61,30 @@ record ModuleScenario(ServerCluster cluster, Server server) {
     awaitPorts(ports);
   }
 
-  /** For a server that does not reveal the modules of an EAR. A child that injects resources of its own module may fail to start there. */
-  void awaitReportOfHiddenModules(ServerNode node) throws IOException {
+  /** For a server that does not reveal the modules of an EAR. */
+  void refuseHiddenModules(ServerNode node) throws IOException {
+    awaitRefusal(node, cluster.archives().modules(server, false).ear(), "SUPV07024");
+  }
+
+  /** One deployment reports all modules. */
+  void refuseIgnoredParts(ServerNode node) throws IOException {
+    awaitRefusal(
+        node,
+        cluster.archives().modules(server, false).earWithIgnoredParts(),
+        "SUPV07028.*shop.war.*supervised.cluster.name");
+    assertThat(node.said()).containsPattern("SUPV07028.*office.war");
+    assertThat(node.said().contains("SUPV07026")).isEqualTo(server.separatesOnlyWars());
+  }
+
+  private void awaitRefusal(ServerNode node, Path ear, String message) throws IOException {
     long ports = Ports.open(cluster.transportPort());
-    try (Deployed application =
-        new Deployed(cluster, node, cluster.archives().modules(server, false).ear())) {
-      application.await(List.of("library: start"));
-      Starting.holds(() -> assertThat(node.said()).contains("SUPV07024"));
+    int lines = node.logbook().size();
+    node.deploy(ear);
+    try {
+      Starting.holds(() -> assertThat(node.said()).containsPattern(message));
+      assertThat(node.logbook().stream().skip(lines)).noneMatch(ModuleScenario::isOwn);
+    } finally {
+      node.undeploy(ear);
     }
     awaitPorts(ports);
   }

@@ -506,7 +506,7 @@ class OrderServiceTest {
   @Order(23)
   @Shows(Check.SHOP_LIFETIME)
   void children_run_only_while_their_module_and_its_database_do() throws IOException {
-    Lifetimes.assertNoFailure(server, nodes);
+    Lifetimes.assertNoFailure(nodes);
     nodes.forEach(node -> Lifetimes.assertRejoined(node, "module", "database"));
   }
 

@@ -353,7 +353,7 @@ class ServerTest {
   void an_ear_has_the_library_in_its_lib_folder() throws IOException {
     assertIsAClusterOfItsOwn("packed", cluster.archives().ear("packed"));
     if (server.limits().containsKey(Check.MODULES)) {
-      new ModuleScenario(cluster, server).awaitReportOfHiddenModules(a);
+      new ModuleScenario(cluster, server).refuseHiddenModules(a);
     }
   }
 
@@ -363,11 +363,11 @@ class ServerTest {
   @Tag("restarts")
   void each_child_of_an_ear_runs_in_its_own_module() throws IOException {
     new ModuleScenario(cluster, server).failOver(a, b);
+    new ModuleScenario(cluster, server).refuseIgnoredParts(a);
     if (server.separatesOnlyWars()) {
-      assertThat(a.said()).contains("SUPV07026");
       results.caveat(
           Check.MODULES,
-          "The children of an EJB jar run in a WAR (`SUPV07026`), and all modules share one configuration.");
+          "The children of an EJB jar run in a WAR, so that jar cannot have resources (`SUPV07026`), and all modules share one configuration.");
     }
   }
 
@@ -470,7 +470,7 @@ class ServerTest {
   @Shows(Check.LIFETIME)
   @Tag("restarts")
   void children_run_only_while_their_module_does() throws IOException {
-    Lifetimes.assertNoFailure(server, List.of(a, b));
+    Lifetimes.assertNoFailure(List.of(a, b));
     Lifetimes.assertRejoined(a, "module");
   }
 

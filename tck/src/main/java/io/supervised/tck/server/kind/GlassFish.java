@@ -88,7 +88,7 @@ final class GlassFish implements ApplicationServer {
     if (id.equals("glassfish")) {
       limits.put(
           Check.MODULES,
-          "all children of an EAR run in one module (`SUPV07024`); keep the supervised beans in one");
+          "an EAR with supervised beans in several modules is refused (`SUPV07024`); keep them in one");
     }
     return limits;
   }
