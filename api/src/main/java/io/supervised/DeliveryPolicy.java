@@ -39,7 +39,11 @@ public @interface DeliveryPolicy {
   /** {@return the number of undelivered messages that a child may have for one receiver, at least 1} */
   int outboxCapacity() default 1_000;
 
-  /** {@return how long the outcome of a keyed call is retained after the call has completed} */
+  /**
+   * {@return how long the outcome of a keyed call is retained after the call has completed} If the bean's {@code expireAfter} is
+   * shorter, an {@link IdempotencyKey} parameter fails the deployment, and any other keyed call throws {@link IllegalStateException}
+   * without running.
+   */
   String keyRetention() default "24h";
 
   /**

@@ -29,10 +29,13 @@ final class RegisterModel {
    * How the entity is declared.
    *
    * @param explicitCreation whether its appending methods have {@code @Creates}
-   * @param expiry its {@code expireAfter}
+   * @param expiry its {@code expireAfter}, which is also its {@code keyRetention}
    * @param lateness how much later it may expire
    */
   record Rules(boolean explicitCreation, Optional<Duration> expiry, Duration lateness) {}
+
+  /** The result of a keyed call, and the earliest time at which its retention has begun. */
+  record Receipt(List<String> values, long since) {}
 
   /**
    * The state of the entity.
@@ -42,7 +45,7 @@ final class RegisterModel {
    * @param until the latest time of its last use
    */
   record State(
-      boolean exists, List<String> values, Map<String, List<String>> keys, long since, long until) {
+      boolean exists, List<String> values, Map<String, Receipt> keys, long since, long until) {
 
     static final State INITIAL = absent(Long.MIN_VALUE);
 
@@ -94,6 +97,7 @@ final class RegisterModel {
   /** The states that the entity can have reached without an operation taking effect. */
   private Stream<State> byThen(State state, Operation next) {
     return afterExpiry(state, next)
+        .flatMap(each -> Stream.concat(Stream.of(each), afterRetention(each, next).stream()))
         .flatMap(each -> Stream.concat(Stream.of(each), createdAhead(each, next).stream()));
   }
 
@@ -107,6 +111,19 @@ final class RegisterModel {
     boolean mayExpire = latestEffect(next) - state.since() >= expiry;
     return Stream.of(state, State.absent(state.since() + expiry))
         .filter(each -> each.exists() ? mayRemain : mayExpire);
+  }
+
+  /** An entity that stays in use outlives its older keys. */
+  private Optional<State> afterRetention(State state, Operation next) {
+    Receipt receipt = next.kind() == Kind.KEYED ? state.keys().get(next.value()) : null;
+    if (receipt == null
+        || rules.expiry().isEmpty()
+        || latestEffect(next) - receipt.since() < rules.expiry().get().toNanos()) {
+      return Optional.empty();
+    }
+    Map<String, Receipt> keys = new HashMap<>(state.keys());
+    keys.remove(next.value());
+    return Optional.of(new State(true, state.values(), keys, state.since(), state.until()));
   }
 
   /** Without {@code @Creates}, an entity is created before its first call runs, and also if that call then does not. */
@@ -157,13 +174,14 @@ final class RegisterModel {
   }
 
   private Optional<State> appendOnce(State state, Operation operation) {
-    List<String> earlier = state.keys().get(operation.value());
+    Receipt earlier = state.keys().get(operation.value());
     if (earlier != null) {
-      return answers(operation, earlier, state);
+      return answers(operation, earlier.values(), state);
     }
     List<String> after = append(state.values(), operation.value());
-    Map<String, List<String>> keys = new HashMap<>(state.keys());
-    keys.put(operation.value(), after);
+    Map<String, Receipt> keys = new HashMap<>(state.keys());
+    keys.put(
+        operation.value(), new Receipt(after, rules.expiry().isEmpty() ? 0 : operation.start()));
     return answers(operation, after, new State(true, after, keys, state.since(), state.until()));
   }
 

@@ -2,6 +2,7 @@ package io.supervised.faults.entities;
 
 import io.supervised.ChildContext;
 import io.supervised.Creates;
+import io.supervised.DeliveryPolicy;
 import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
@@ -34,6 +35,7 @@ abstract class Register {
 
   /** Its clients use so many ids that it is often passivated, and expires. */
   @SupervisedEntity(passivateAfter = "1s", expireAfter = Expiring.MILLIS + "ms")
+  @DeliveryPolicy(keyRetention = Expiring.MILLIS + "ms")
   static class Expiring extends Register {
     static final int MILLIS = 1_200;
 

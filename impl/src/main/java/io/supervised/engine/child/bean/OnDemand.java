@@ -29,6 +29,11 @@ public record OnDemand(
     this(names, idleTimeout, passivates, maxActive, Optional.empty(), Optional.empty());
   }
 
+  /** How long a child may be idle before it is deleted, whether or not it is passivated first; empty for no limit. */
+  public Optional<Duration> deletionAfter() {
+    return passivates ? expiry : idleTimeout;
+  }
+
   /** Whether the number of active children is limited. */
   public boolean isLimited() {
     return maxActive < Integer.MAX_VALUE;

@@ -7,7 +7,6 @@ import io.supervised.engine.base.problem.LossReport;
 import io.supervised.engine.child.FailureLog;
 import io.supervised.engine.child.HostedChild;
 import io.supervised.engine.child.bean.EntityType;
-import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.BackgroundSlots.Lane;
 import io.supervised.engine.child.executor.ChildThreads;
@@ -94,7 +93,6 @@ public final class NodeDeliveries {
   final LossReport missingPages;
   final LossReport delayed;
   private final ObserverTurns observerTurns = new ObserverTurns();
-  private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
   private volatile Rollout rollout = Rollout.NONE;
   private volatile @Nullable Transport transport;
   private volatile @Nullable Directory directory;
@@ -304,16 +302,6 @@ public final class NodeDeliveries {
     if (count > 0) {
       droppedMessages.add(child, count);
     }
-  }
-
-  void warnIfKeysExpireEarly(SupervisedBean bean) {
-    bean.policy()
-        .onDemand()
-        .filter(demand -> !demand.passivates())
-        .flatMap(OnDemand::idleTimeout)
-        .filter(expiry ->
-            expiry.toMillis() < rules(bean.type()).keyRetention() && warnedBeans.add(bean.name()))
-        .ifPresent(expiry -> LedgerLog.LOG.keysExpireEarly(bean.name(), expiry));
   }
 
   /** Adds the parked deliveries of passivated children, counted by child, to the problem list. */

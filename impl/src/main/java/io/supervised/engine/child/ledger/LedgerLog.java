@@ -229,13 +229,16 @@ public interface LedgerLog extends BasicLogger {
               + " retried until the receiver is available and has capacity. See the child's page for the cause")
   String delayed(long count, String child);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 3524,
       value =
-          "Children of bean '%s' expire after %s, which deletes their idempotency keys before the end of"
-              + " their retention. Use passivateAfter, or lower @DeliveryPolicy(keyRetention)")
-  void keysExpireEarly(String bean, @FormatWith(DurationText.class) Duration expireAfter);
+          "Bean '%1$s' takes no idempotency keys, because its children expire after %2$s, and would lose keys that must be"
+              + " retained for %3$s. Lengthen expireAfter, or add @DeliveryPolicy(keyRetention = \"%2$s\") if no call is"
+              + " repeated later than that")
+  IllegalStateException keysExpireEarly(
+      String bean,
+      @FormatWith(DurationText.class) Duration expireAfter,
+      @FormatWith(DurationText.class) Duration keyRetention);
 
   @Message(
       id = 3525,
