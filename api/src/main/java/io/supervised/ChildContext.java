@@ -242,8 +242,8 @@ public interface ChildContext {
    * once. Messages from one sender to one receiver are applied in order. A failed delivery is rolled back, retried and finally parked,
    * according to the sender's {@link DeliveryPolicy}; later messages to that receiver wait.
    *
-   * <p>An {@link Undeliverable} method runs in place of parking. A child that terminates itself delivers its outbox first. If another
-   * caller terminates it, its node makes a last attempt if the child is active, and reports the messages that it drops.
+   * <p>An {@link Undeliverable} method runs in place of parking. A child that is terminated delivers its outbox first. Only an
+   * operator's termination gives the messages up, after a last attempt if the child is active, and reports those that it drops.
    *
    * <p>If the outbox is full for a receiver that does not exist, and the first message to it is parked, a further message is dropped and
    * reported as the problem {@code messages-dropped}, so that the child can continue to serve its other receivers.

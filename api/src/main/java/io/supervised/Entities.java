@@ -206,12 +206,13 @@ public interface Entities<T> {
 
   /**
    * Deletes an entity with its state, reminders and idempotency keys, with the guarantees of {@link Supervisor#terminateChild}. It never
-   * creates the entity, and activates it only if it may have undelivered durable events or the application observes
+   * creates the entity, and activates it only if it may have undelivered messages or durable events, or the application observes
    * {@link io.supervised.event.EntityEnded}. The id can be used again, and then starts with an
    * empty state. One invocation deletes at most one entity, even across a failover.
    *
    * @param id the id
    * @return false if the entity did not exist
+   * @throws IllegalStateException if the entity has undelivered messages or events, but cannot start; it is not deleted
    * @throws NotExecutedException if the entity certainly was not deleted
    * @throws OutcomeUnknownException if the deletion is not confirmed in time; it can be repeated
    */

@@ -146,10 +146,10 @@ public interface Supervisor {
    *
    * <p>This method returns once the termination is replicated and the child has stopped or exceeded
    * its shutdown timeout. If invoked in a call for which the child is waiting, it returns after
-   * replication, and the child stops when its current call returns. Reliable messages that the child
-   * has not delivered are reported as the problem {@code messages-dropped}. If the child has undelivered
-   * {@link io.supervised.event.Durable} events, it runs no further call, but its instance remains until they are delivered; this method waits for
-   * that for at most a second.
+   * replication, and the child stops when its current call returns. If the child has undelivered
+   * reliable messages or {@link io.supervised.event.Durable} events, it runs no further call, but its instance remains and its name
+   * stays in use until they are delivered, as when it terminates itself; this method waits for that for at most a second. An
+   * {@link Undeliverable} method that changes the state cancels the termination.
    *
    * <p>If a child terminates itself, this method returns true at once, and the termination is
    * committed or rolled back with the running call. It survives failover and restart, and takes
@@ -158,7 +158,8 @@ public interface Supervisor {
    * while a delivery of the child is failing.
    *
    * @param name the child's name
-   * @return false if the child did not exist
+   * @return false if the child did not exist, or its termination was already committed
+   * @throws IllegalStateException if the child has undelivered messages or events, but cannot start; it is not terminated
    * @throws NotExecutedException if the child certainly was not terminated; subclasses identify the
    *     reason
    * @throws OutcomeUnknownException if there is no confirmation within

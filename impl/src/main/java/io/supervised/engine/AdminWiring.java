@@ -1,6 +1,5 @@
 package io.supervised.engine;
 
-import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminContext;
 import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
@@ -49,7 +48,7 @@ final class AdminWiring {
       NodeMeters meters,
       Supplier<NodeHealth> health) {
     Configuration configuration = plan.configuration();
-    Supervisor supervisor =
+    ScopedSupervisor supervisor =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     NodeWiring parts = node.parts();
@@ -78,6 +77,7 @@ final class AdminWiring {
     EntityRoutes entities = new EntityRoutes(
         parts.hosting.directory,
         supervisor,
+        supervisor::forceTermination,
         plan.beans(),
         configuration.supervisors().keySet());
     OperableRoutes operables = new OperableRoutes(supervisor, plan.beans());
@@ -90,6 +90,7 @@ final class AdminWiring {
         Optional<String> terminationWarning) {}
     AdminRouteTable routes = AdminRoutes.of(
         context,
+        supervisor::forceTermination,
         workflows,
         child -> new Details(
             LockRoutes.explain(locks, child),

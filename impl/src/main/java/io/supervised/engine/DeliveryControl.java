@@ -35,6 +35,11 @@ public final class DeliveryControl {
         .toList();
   }
 
+  /** Terminates a child of one of the {@link #supervisors} as an operator does; false if there is none. */
+  public static boolean forceTermination(Supervisor supervisor, String child) {
+    return ((ScopedSupervisor) supervisor).forceTermination(child);
+  }
+
   /** Empty unless the node is running. */
   public static Optional<NodeProbe> probe(ClusterSupervisor supervisor) {
     return node(supervisor).map(Node::probe);

@@ -184,6 +184,12 @@ public class ScopedSupervisor implements Supervisor {
         : recorded(() -> operations.terminate(full), existed -> existed);
   }
 
+  /** The termination by an operator or the test kit, which gives up the reliable messages that cannot be delivered at once. */
+  boolean forceTermination(String name) {
+    String full = scope.full(name);
+    return operationsInUnit("The termination of child '" + full + "'").forceTermination(full);
+  }
+
   /** Runs an operation, and records its effect for the call on this thread. */
   private static <V> V recorded(Supplier<V> operation, Predicate<V> hadEffect) {
     OutsideEffects.Attempt attempt = OutsideEffects.beginOperation();

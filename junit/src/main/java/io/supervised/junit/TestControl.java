@@ -88,7 +88,8 @@ public final class TestControl {
 
   private List<String> terminateSome() {
     return DeliveryControl.supervisors(node).stream()
-        .flatMap(supervisor -> names(supervisor).filter(supervisor::terminateChild))
+        .flatMap(supervisor ->
+            names(supervisor).filter(name -> DeliveryControl.forceTermination(supervisor, name)))
         .toList();
   }
 

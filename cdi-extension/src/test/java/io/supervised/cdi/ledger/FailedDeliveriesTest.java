@@ -301,14 +301,16 @@ class FailedDeliveriesTest {
   }
 
   @Test
-  void the_outbox_of_a_child_that_is_terminated_while_it_cannot_start_is_reported() {
+  void only_an_operator_terminates_a_child_with_an_outbox_that_cannot_start() {
     saver("broken").pay("branch-none", 1, 2, false);
     awaitParked("broken", 1);
     probe("broken").afterRestore = FailedDeliveriesTest::reject;
     app.supervisor().restartChild("broken");
     awaitProblem("SUPV01650", "'broken'");
 
-    app.supervisor().terminateChild("broken");
+    assertThatThrownBy(() -> app.supervisor().terminateChild("broken"))
+        .hasMessageContaining("SUPV00368");
+    DeliveryControl.forceTermination(app.supervisor(), "broken");
     awaitProblem("SUPV03519", "'broken'");
   }
 

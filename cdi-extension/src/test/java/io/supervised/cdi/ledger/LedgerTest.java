@@ -333,7 +333,7 @@ class LedgerTest {
   }
 
   @Test
-  void a_terminated_sender_delivers_its_outbox_or_reports_the_loss() {
+  void a_terminated_sender_delivers_its_outbox_unless_an_operator_gives_it_up() {
     wallet("leaving").close("heir");
     awaitBalance("heir", 3);
     wallet("leaving").transfer("heir", 4);
@@ -341,7 +341,8 @@ class LedgerTest {
     probe("heir").inHandler = LedgerTest::reject;
     wallet("leaving").close("heir");
     awaitParked("leaving");
-    app.supervisor().terminateChild("leaving");
+    assertThat(app.supervisor().terminateChild("leaving")).isFalse();
+    assertThat(DeliveryControl.forceTermination(app.supervisor(), "leaving")).isTrue();
     awaitProblem("SUPV03519");
   }
 

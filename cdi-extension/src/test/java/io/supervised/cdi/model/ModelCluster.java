@@ -203,6 +203,11 @@ final class ModelCluster implements AutoCloseable {
     return nodes.stream().anyMatch(node -> node.get(Supervisor.class).exists(child));
   }
 
+  /** Terminates a child as an operator does. */
+  boolean forceTermination(String child) {
+    return DeliveryControl.forceTermination(nodes.get(0).supervisor(), child);
+  }
+
   /** The number that the present nodes report. */
   long droppedMessages() {
     return nodes

@@ -439,7 +439,7 @@ final class ModelRun {
       passivate(node);
     }
     long dropped = cluster.droppedMessages();
-    assertThat(node.terminateChild(step.child())).isTrue();
+    assertThat(cluster.forceTermination(step.child())).isTrue();
     model.remove(step.child());
     soon().untilAsserted(() -> assertThat(cluster.droppedMessages()).isEqualTo(dropped + 2));
   }

@@ -48,10 +48,14 @@ public final class AdminRoutes {
   /**
    * Returns a table to which the caller may add further routes.
    *
+   * @param termination terminates a child for an operator, and returns whether it existed
    * @param details gives a record or map that adds members to the explanation of a child
    */
   public static AdminRouteTable of(
-      AdminContext node, WorkflowGuard workflows, Function<String, ?> details) {
+      AdminContext node,
+      Predicate<String> termination,
+      WorkflowGuard workflows,
+      Function<String, ?> details) {
     AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, page("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, page("page.css", "text/css"));
@@ -87,7 +91,7 @@ public final class AdminRoutes {
       routes.report(child, request -> reports.child(request, details));
       routes.post(child + "/restart", request -> restart(supervisor, request), "name");
       routes.post(
-          child + "/terminate", request -> terminate(supervisor, workflows, request), "name");
+          child + "/terminate", request -> terminate(termination, workflows, request), "name");
       routes.post(child + "/move", request -> move(supervisor, request), "name", "node");
     }
     routes.post("/api/drain", request -> drain(supervisor, request), "wait");
@@ -119,10 +123,10 @@ public final class AdminRoutes {
   }
 
   private static Response terminate(
-      Supervisor supervisor, WorkflowGuard workflows, Request request) {
+      Predicate<String> termination, WorkflowGuard workflows, Request request) {
     String child = request.required("name");
     record Result(boolean done, Optional<String> warning) {}
-    return supervisor.terminateChild(child)
+    return termination.test(child)
         ? Response.of(new Result(true, workflows.terminationWarning(child)))
         : Response.error(404, AdminLog.LOG.unknownChild(child));
   }

@@ -244,8 +244,8 @@ public final class Activation {
     token = next;
     offered = isOfAnotherStart() ? null : offered;
     schedule = isOfAnotherStart() ? KeptSchedule.NONE : schedule;
-    if (isOfAnotherStart() && work.inUnit()) {
-      work = PendingWork.NONE; // of an entity that a unit did not create
+    if (isOfAnotherStart()) {
+      work = PendingWork.NONE; // of an earlier child, or of an entity that a unit did not create
     }
     startId = decision.startId();
     startTime = context.node().now();

@@ -77,6 +77,12 @@ public interface SegmentChildren {
    */
   boolean deliversEvents(String child);
 
+  /** As {@link io.supervised.engine.child.ChildProblems#cannotStart}. A decision asks either this or {@link #deliversEvents}, once. */
+  boolean cannotStart(String child);
+
+  /** As {@link io.supervised.engine.child.entity.EntityLife#mayHaveMessages}; true if the activation has ended. */
+  boolean mayHaveMessages(String child, Token token);
+
   /** Whether the last start of a child on this node has failed. */
   boolean hasFailedToStart(String child);
 
@@ -89,9 +95,9 @@ public interface SegmentChildren {
   /** As {@link io.supervised.engine.child.entity.EntityLife#closeForEvents}; false if the activation has ended. */
   boolean closeForEvents(String child, Token token);
 
-  /** As {@link io.supervised.engine.child.entity.EntityLife#terminateAfterEvents}, but completed on the thread of the segments, and with true only in a later task. */
-  CompletionStage<Boolean> terminateAfterEvents(
-      String child, Token token, boolean awaited, Runnable begins);
+  /** As {@link io.supervised.engine.child.entity.EntityLife#commitTermination}, but completed on the thread of the segments, and with true only in a later task. */
+  CompletionStage<Boolean> commitTermination(
+      String child, Token token, boolean awaited, boolean forced, Runnable begins);
 
   /** As {@link io.supervised.engine.child.entity.EntityLife#hasCommittedEnd}, whenever the result is asked. */
   BooleanSupplier committedEnd(String child, Token token);

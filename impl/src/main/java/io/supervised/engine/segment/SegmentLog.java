@@ -93,6 +93,13 @@ public interface SegmentLog extends BasicLogger {
   StateUnavailableException inOpenUnit(String child);
 
   @Message(
+      id = 368,
+      value =
+          "Child '%s' was not terminated, because it cannot start and has undelivered messages or events. Repair and"
+              + " restart it. If they may be lost, use the command 'supervised terminate'")
+  IllegalStateException outboxStuck(String child);
+
+  @Message(
       id = 1052,
       value =
           "The operation is not acknowledged, because the store lacks the entry of child '%s' (supervised.store.on-failure=refuse)."

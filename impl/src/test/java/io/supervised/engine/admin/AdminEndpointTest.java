@@ -36,6 +36,7 @@ public class AdminEndpointTest {
                   List.of(),
                   () -> new FormatReport(1, Map.of()),
                   Optional::empty),
+              child -> false,
               new WorkflowGuard(List.of()),
               child -> Map.of()),
           EndpointOpener.class.getClassLoader());

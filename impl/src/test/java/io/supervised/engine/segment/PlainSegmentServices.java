@@ -135,6 +135,16 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   }
 
   @Override
+  default boolean cannotStart(String child) {
+    return false;
+  }
+
+  @Override
+  default boolean mayHaveMessages(String child, Token token) {
+    return false;
+  }
+
+  @Override
   default boolean hasFailedToStart(String child) {
     return false;
   }
@@ -155,8 +165,8 @@ interface PlainSegmentServices extends SegmentStorage, SegmentChildren, SegmentE
   }
 
   @Override
-  default CompletionStage<Boolean> terminateAfterEvents(
-      String child, Token token, boolean awaited, Runnable begins) {
+  default CompletionStage<Boolean> commitTermination(
+      String child, Token token, boolean awaited, boolean forced, Runnable begins) {
     return CompletableFuture.completedStage(false);
   }
 

@@ -328,8 +328,8 @@ public final class SegmentFixture implements PlainSegmentServices {
   }
 
   @Override
-  public CompletionStage<Boolean> terminateAfterEvents(
-      String child, Token token, boolean awaited, Runnable begins) {
+  public CompletionStage<Boolean> commitTermination(
+      String child, Token token, boolean awaited, boolean forced, Runnable begins) {
     begins.run();
     trace.add("defer " + child);
     return Objects.requireNonNull(deferredTermination);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 public final class EntityRoutes {
   private final Directory directory;
   private final Supervisor supervisor;
+  private final Predicate<String> termination;
   private final WorkflowGuard workflows;
 
   /** By the name that precedes the id in a full child name: {@code order}, or {@code eu:order} in a named supervisor. */
@@ -43,14 +45,16 @@ public final class EntityRoutes {
     }
   }
 
-  /** The supervisor sees the children of all named supervisors, by their full names. */
+  /** The supervisor and the operator's termination see the children of all named supervisors, by their full names. */
   public EntityRoutes(
       Directory directory,
       Supervisor supervisor,
+      Predicate<String> termination,
       List<SupervisedBean> beans,
       Set<String> supervisors) {
     this.directory = directory;
     this.supervisor = supervisor;
+    this.termination = termination;
     this.workflows = new WorkflowGuard(beans);
     SupervisorScope unnamed = SupervisorScope.unnamed(supervisors);
     Stream.concat(Stream.of(unnamed), supervisors.stream().map(unnamed::named))
@@ -117,7 +121,7 @@ public final class EntityRoutes {
         request.limit(),
         (child, entry) -> child,
         (names, next) -> new Report(
-            BulkTermination.of(names, supervisor::terminateChild),
+            BulkTermination.of(names, termination),
             next.isPresent(),
             next,
             workflows.terminationWarning(new EntityType(name).prefix()))));

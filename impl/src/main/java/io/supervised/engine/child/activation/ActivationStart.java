@@ -48,9 +48,11 @@ record ActivationStart(
       child.loadArguments();
       if (keeper == null && LedgerSection.of(child.plan().state().open()) != null) {
         var unused = child.requireKeeper();
-      } else if (keeper != null && child.bean().entity().isPresent()) {
-        keeper.load(); // first, because the new instance may ask whether it exists
+      } else if (keeper != null) {
+        // First, because a termination asks for its outbox, and a new entity whether it exists.
+        keeper.load();
       }
+      child.life().onRecordRead();
       return child.lifecycle().create(keeper);
     } catch (Throwable failed) {
       String name = child.plan().name();

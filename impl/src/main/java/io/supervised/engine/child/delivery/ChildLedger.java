@@ -339,8 +339,19 @@ public final class ChildLedger {
   }
 
   /**
-   * Commits a termination by another caller or by expiry, which waits for the durable events alone. Called in the
-   * child's turn. Completes with whether it is replicated.
+   * Commits a termination by another caller as if it were the child's own. The reminders remain until the end, because
+   * an undeliverable message can cancel it. Called in the child's turn. Completes with whether it is replicated.
+   */
+  public CompletionStage<Boolean> terminateAfterOutbox() {
+    if (!current().reminders().isEmpty()) {
+      LedgerLog.LOG.remindersDeleted(child.plan().name());
+    }
+    return keeper.amend(events::terminatedByItself).thenApply(WriteOutcome::isSafe);
+  }
+
+  /**
+   * Commits a termination that waits for the durable events alone, because it is forced or the child has no messages.
+   * Called in the child's turn. Completes with whether it is replicated.
    */
   public CompletionStage<Boolean> terminateAfterEvents(boolean expired) {
     Backlog before = current().backlog();

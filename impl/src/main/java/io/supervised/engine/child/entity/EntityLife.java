@@ -48,6 +48,7 @@ public final class EntityLife {
   private volatile OptionalLong endingSince = OptionalLong.empty();
 
   private volatile boolean used;
+  private volatile boolean recordRead;
   private volatile boolean refusesEvents;
   private @Nullable CompletableFuture<OptionalLong> recording;
 
@@ -196,7 +197,17 @@ public final class EntityLife {
     return recording;
   }
 
-  // ---- durable events, which a termination must not delete
+  // ---- messages and durable events, which a termination must not delete
+
+  /** Called during the start, before any code of the bean runs. */
+  public void onRecordRead() {
+    recordRead = true;
+  }
+
+  /** False if the record has been read, and the outbox has no reliable message. */
+  public boolean mayHaveMessages() {
+    return !recordRead || child.currentLedger().hasMessages();
+  }
 
   public boolean hasEvents() {
     return child.currentLedger().hasEvents();
@@ -226,26 +237,31 @@ public final class EntityLife {
   }
 
   /**
-   * Makes the child terminate itself, which it does once it has delivered its events. Completes with false if it has to be asked again.
+   * Makes the child terminate itself, which it does once it has delivered its outbox. Completes with false if it has to be asked again.
    *
    * @param awaited whether a call of the child waits for the result, so that the termination must commit with that call
+   * @param forced whether it waits for the events alone, even if the child has already committed another termination
    * @param begins runs before the termination enters the ledger. It does not run if an earlier call has ended the entity; the result is then
    *     whether that end is replicated.
    */
-  public CompletionStage<Boolean> terminateAfterEvents(boolean awaited, Runnable begins) {
+  public CompletionStage<Boolean> commitTermination(
+      boolean awaited, boolean forced, Runnable begins) {
     if (awaited) {
       begins.run();
       return CompletableFuture.supplyAsync(() -> child.ledger().terminate(), threads.callbacks());
     }
     return MailboxTask.submitSave(child, false, () -> {
-      if (hasCommittedEnd()) {
+      boolean hasMessages = mayHaveMessages();
+      if (hasCommittedEnd() && !(forced && hasMessages)) {
         return child
             .requireKeeper()
             .amend(UnaryOperator.identity())
             .thenApply(WriteOutcome::isSafe);
       }
       begins.run();
-      return child.ledger().terminateAfterEvents(false);
+      return hasMessages && !forced
+          ? child.ledger().terminateAfterOutbox()
+          : child.ledger().terminateAfterEvents(false);
     });
   }
 
@@ -258,7 +274,7 @@ public final class EntityLife {
         && Ledger.isTerminating(keeper.checkpoint());
   }
 
-  /** As {@link #terminateAfterEvents}, for an entity that has expired. The holder repeats it until it has committed. */
+  /** As {@link #commitTermination}, for an entity that has expired. The holder repeats it until it has committed. */
   public void expire() {
     var unused =
         MailboxTask.submitSave(child, false, () -> child.ledger().terminateAfterEvents(true));

@@ -164,6 +164,11 @@ public record Ledger(
     return backlog.countTo(Route.ToObservers.RECEIVER) > 0;
   }
 
+  /** Whether the outbox has a reliable message, as opposed to an event. */
+  public boolean hasMessages() {
+    return backlog.outgoing() > backlog.countTo(Route.ToObservers.RECEIVER);
+  }
+
   /** Whether the child's own termination can take effect. */
   public boolean isFinished() {
     return terminating && backlog.outgoing() == 0 && !life.owesEnd() && units.isEmpty();
@@ -171,7 +176,7 @@ public record Ledger(
 
   /** Whether the entity owes its {@code EntityEnded}, and no undeliverable message can cancel its termination any more. */
   public boolean isEndDue() {
-    return life.owesEnd() && backlog.outgoing() == backlog.countTo(Route.ToObservers.RECEIVER);
+    return life.owesEnd() && !hasMessages();
   }
 
   /** Whether the latest receipts show that the child has applied a message. */

@@ -15,6 +15,7 @@ public final class OperationIds {
   public static final UUID UNKNOWN_TERMINATION = new UUID(-1, -1);
 
   private static final int END_VERSION = 10;
+  private static final int FORCED_VERSION = 11;
   private static final long VERSION_MASK = 0xF000L;
   private static final int NAME_BASED_VERSION = 3;
   private static final int FIRST_CALL_VERSION = 8;
@@ -40,6 +41,15 @@ public final class OperationIds {
   /** Marks a random id as that of a start by a call to a {@code @Creates} method. Its entity exists only once it has a state. */
   public static UUID explicitCreation(UUID random) {
     return withVersion(random, EXPLICIT_CREATION_VERSION);
+  }
+
+  /** Marks a random id as that of an operator's termination, which does not wait for the reliable messages of its child. */
+  public static UUID forced(UUID random) {
+    return withVersion(random, FORCED_VERSION);
+  }
+
+  public static boolean isForced(UUID termination) {
+    return termination.version() == FORCED_VERSION;
   }
 
   private static UUID withVersion(UUID random, long version) {

@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,15 +190,24 @@ public record ChildOperations(
         .orElseGet(() -> "in the placement group that segment " + reply.detail() + " belongs to");
   }
 
-  /** Stops a child permanently; false if there is none. */
+  /** Stops a child permanently, once it has delivered its outbox; false if there is none. */
   public boolean terminate(String child) {
     if (context.terminatesItself().test(child)) {
       return true;
     }
     context.effectCheck().accept(() -> "the termination of child '" + child + "'");
+    return terminate(child, OperationIds::next);
+  }
+
+  /** As {@link #terminate(String)}, but the reliable messages of the child get at most one attempt. */
+  public boolean forceTermination(String child) {
+    return terminate(child, () -> OperationIds.forced(OperationIds.next()));
+  }
+
+  private boolean terminate(String child, Supplier<UUID> ids) {
     String description = "The termination of child '" + child + "'";
-    Kind outcome =
-        ask(description, child, Registrar::delete, Registrar::terminateAgain).kind();
+    Kind outcome = ask(description, child, ids, Registrar::delete, Registrar::terminateAgain)
+        .kind();
     if (outcome == Kind.CONFLICT) {
       throw OperationLog.LOG.terminationForgotten(child);
     }
@@ -260,7 +270,7 @@ public record ChildOperations(
   private void restartAlone(String child) {
     StopCommand command = Registrar::restart;
     String description = "The restart of child '" + child + "'";
-    Reply reply = ask(description, child, command, command);
+    Reply reply = ask(description, child, OperationIds::next, command, command);
     if (reply.kind() == Kind.ABSENT) {
       throw OperationLog.LOG.noSuchChild(child);
     } else if (reply.kind() == Kind.CONFLICT) {
@@ -287,12 +297,17 @@ public record ChildOperations(
    * attempt may have run.
    */
   private static final class OperationId {
+    private final Supplier<UUID> ids;
     private @Nullable UUID id;
     private boolean fixed;
 
+    OperationId(Supplier<UUID> ids) {
+      this.ids = ids;
+    }
+
     synchronized UUID forRequest() {
       if (id == null || !fixed) {
-        id = OperationIds.next();
+        id = ids.get();
       }
       return id;
     }
@@ -307,9 +322,14 @@ public record ChildOperations(
    * Code that the child waits for must not wait for the child. It therefore gets the reply before the stop, and an
    * interrupt by the stop does not end its wait.
    */
-  private Reply ask(String description, String child, StopCommand command, StopCommand repetition) {
+  private Reply ask(
+      String description,
+      String child,
+      Supplier<UUID> ids,
+      StopCommand command,
+      StopCommand repetition) {
     context.membership().check(child);
-    OperationId operation = new OperationId();
+    OperationId operation = new OperationId(ids);
     boolean waitedFor = context.isCalledFromChild().test(child);
     RegistrarClient client = clientFor(child);
     CompletableFuture<Reply> reply = follow(

@@ -9,6 +9,7 @@ import io.supervised.engine.segment.ChildController;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentChildren;
+import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.entity.TerminationTable.Step;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
- * Turns the termination of a child that has durable events to deliver, or is in a unit of work, into the child's own, because a tombstone would delete them with its state.
+ * Turns the termination of a child that has messages or durable events to deliver, or is in a unit of work, into the child's own, because a tombstone would delete them with its state.
  * The methods {@code of...} return empty if the child can be terminated at once. Not thread-safe.
  *
  * @param stopped as for {@link Registrar#terminate}
@@ -26,14 +27,16 @@ import java.util.function.BooleanSupplier;
 public record DeferredTermination(
     SegmentSupervisor segment, String child, UUID operation, boolean stopped) {
 
-  /** Usually the events are delivered by then, and the reply finds the child gone. */
+  /** Usually the outbox is delivered by then, and the reply finds the child gone. */
   private static final long WAIT_FOR_END_MILLIS = 1_000;
 
   public Optional<CompletionStage<Reply>> ofPassivated(ChildEntry entry) {
     boolean announces =
         entry.storedSpec().filter(segment.context().children()::announcesEnd).isPresent();
-    Step step = new TerminationTable(segment.context(), child, announces).ofPassivated(entry);
-    if (step == Step.WAKE) {
+    Step step = table(announces).ofPassivated(entry);
+    if (step == Step.REFUSE) {
+      return Optional.of(refusal());
+    } else if (step == Step.WAKE) {
       var unused = new SegmentPassivation(segment).wake(child);
     }
     return step == Step.AT_ONCE ? atOnce(announces) : Optional.of(Reply.POSTPONED.now());
@@ -41,13 +44,26 @@ public record DeferredTermination(
 
   public Optional<CompletionStage<Reply>> ofWanted(ChildController controller) {
     boolean announces = segment.context().children().announcesEnd(controller.spec());
-    return switch (new TerminationTable(segment.context(), child, announces)
-        .ofWanted(controller, stopped)) {
+    return switch (table(announces).ofWanted(controller, stopped)) {
       case AT_ONCE -> atOnce(announces);
       case COMMIT -> Optional.of(commit(controller, controller.activation().lastToken()));
       case AWAIT_START -> Optional.of(afterNextStart(controller));
       case WAKE, WAIT -> Optional.of(Reply.POSTPONED.now());
+      case REFUSE -> Optional.of(refusal());
     };
+  }
+
+  private TerminationTable table(boolean announces) {
+    return new TerminationTable(segment.context(), child, announces, isForced());
+  }
+
+  /** A restore ends children whose messages belong to the history that it undoes. */
+  private boolean isForced() {
+    return OperationIds.isForced(operation) || segment.context().node().isLatestRestore(operation);
+  }
+
+  private CompletionStage<Reply> refusal() {
+    return CompletableFuture.failedStage(SegmentLog.LOG.outboxStuck(child));
   }
 
   /** A child with a restart limit keeps its backoff, because further starts could use that limit up. */
@@ -75,10 +91,13 @@ public record DeferredTermination(
             reply -> stopped && reply.isDone() && hasEnded.getAsBoolean() ? Reply.ABSENT : reply);
   }
 
-  /** An entity that has committed its termination is gone. Any other child still has its name, unless only its events keep it. */
+  /** A child that has committed its termination is gone. Only a forced termination can shorten the wait for its messages. */
   public Optional<CompletionStage<Reply>> ofEnding(ChildController controller) {
-    if (!segment.context().isEntity(controller.spec())
-        && !segment.context().children().hasEvents(child)) {
+    if (isForced()
+        && segment
+            .context()
+            .children()
+            .mayHaveMessages(child, controller.activation().lastToken())) {
       return ofWanted(controller);
     }
     return Optional.of(
@@ -113,7 +132,7 @@ public record DeferredTermination(
             ? segment
                 .context()
                 .children()
-                .terminateAfterEvents(child, token, !stopped, controller::onEndingBegun)
+                .commitTermination(child, token, !stopped, isForced(), controller::onEndingBegun)
             : CompletableFuture.completedStage(false))
         .thenCompose(committed -> conclude(controller, startId, committed));
   }

@@ -12,8 +12,9 @@ import java.util.function.BooleanSupplier;
  * Decides the next step of a {@link DeferredTermination}. The first row that applies decides, and the later rows are not evaluated.
  *
  * @param announces whether the end of the child is observed
+ * @param forced whether its reliable messages may be given up
  */
-record TerminationTable(SegmentContext context, String child, boolean announces) {
+record TerminationTable(SegmentContext context, String child, boolean announces, boolean forced) {
 
   enum Step {
     /** Write the tombstone. */
@@ -25,18 +26,23 @@ record TerminationTable(SegmentContext context, String child, boolean announces)
     /** Decide again after the next start of the child. */
     AWAIT_START,
     /** Decide again later. */
-    WAIT
+    WAIT,
+    /** Leave the child, because it cannot deliver its outbox. */
+    REFUSE
   }
 
   private record Row(BooleanSupplier applies, Step step) {}
 
   Step ofPassivated(ChildEntry entry) {
     SegmentChildren children = context.children();
+    boolean inUnit = entry.work().inUnit();
+    boolean hasOutbox = !forced && entry.work().messages() > 0;
     return first(
         Step.WAKE,
+        new Row(() -> !inUnit && hasOutbox && children.cannotStart(child), Step.REFUSE),
         new Row(
             () ->
-                !entry.work().inUnit() && !(mayHaveEvents(entry) && children.deliversEvents(child)),
+                !inUnit && !hasOutbox && !(mayHaveEvents(entry) && children.deliversEvents(child)),
             Step.AT_ONCE),
         new Row(() -> children.hasJustFailed(child), Step.WAIT));
   }
@@ -48,11 +54,17 @@ record TerminationTable(SegmentContext context, String child, boolean announces)
     boolean inUnit = context.isEntity(controller.spec()) && activation.mayBeInUnit();
     boolean active = activation.active().isPresent();
     boolean committing = isCommitting(controller);
+    boolean hasOutbox = !forced && mayHaveMessages(activation, stopped);
     return first(
         Step.WAIT,
         // A unit of work must end first, whether or not the child has events.
         new Row(() -> inUnit && (!active || committing), Step.WAIT),
         new Row(() -> inUnit, Step.COMMIT),
+        // The outbox is delivered first, which takes an active child.
+        new Row(() -> hasOutbox && cannotStart(controller), Step.REFUSE),
+        new Row(() -> hasOutbox && !active, Step.AWAIT_START),
+        new Row(() -> hasOutbox && committing, Step.WAIT),
+        new Row(() -> hasOutbox, Step.COMMIT),
         // No event can be delivered.
         new Row(() -> !children.deliversEvents(child) || controller.isGivenUp(), Step.AT_ONCE),
         // The child is starting, stopping or in its backoff.
@@ -63,6 +75,19 @@ record TerminationTable(SegmentContext context, String child, boolean announces)
         new Row(() -> announces, Step.COMMIT),
         new Row(() -> children.closeForEvents(child, activation.lastToken()), Step.AT_ONCE),
         new Row(() -> children.hasEvents(child), Step.COMMIT));
+  }
+
+  /** A start that waits for the termination cannot be awaited. */
+  private boolean mayHaveMessages(Activation activation, boolean stopped) {
+    return activation.hasInstance()
+        ? (stopped || activation.active().isPresent())
+            && context.children().mayHaveMessages(child, activation.lastToken())
+        : activation.work().messages() > 0;
+  }
+
+  private boolean cannotStart(ChildController controller) {
+    return !controller.activation().hasInstance()
+        && (controller.isGivenUp() || context.children().cannotStart(child));
   }
 
   static boolean isCommitting(ChildController controller) {

@@ -279,8 +279,17 @@ public final class HostedSegment implements SegmentChildren {
 
   @Override
   public boolean deliversEvents(String child) {
-    return !children.deliveries().observers().all().isEmpty()
-        && !children.problems().cannotStart(child);
+    return !children.deliveries().observers().all().isEmpty() && !cannotStart(child);
+  }
+
+  @Override
+  public boolean cannotStart(String child) {
+    return children.problems().cannotStart(child);
+  }
+
+  @Override
+  public boolean mayHaveMessages(String child, Token token) {
+    return life(child, token).map(EntityLife::mayHaveMessages).orElse(true);
   }
 
   @Override
@@ -309,11 +318,10 @@ public final class HostedSegment implements SegmentChildren {
   }
 
   @Override
-  public CompletionStage<Boolean> terminateAfterEvents(
-      String child, Token token, boolean awaited, Runnable begins) {
-
+  public CompletionStage<Boolean> commitTermination(
+      String child, Token token, boolean awaited, boolean forced, Runnable begins) {
     return life(child, token)
-        .map(life -> life.terminateAfterEvents(awaited, begins)
+        .map(life -> life.commitTermination(awaited, forced, begins)
             .handleAsync((done, failure) -> failure == null && done, threads::execute))
         .orElse(CompletableFuture.completedStage(false));
   }
