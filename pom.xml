@@ -333,6 +333,9 @@
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
               <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+              <excludes>
+                <exclude>io.supervised.spi.ChildActivation#mayHaveHadState()</exclude>
+              </excludes>
             </parameter>
           </configuration>
           <executions>

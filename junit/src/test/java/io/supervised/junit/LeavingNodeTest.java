@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that shuts down begins no tick or reminder, and the next instance runs what was due. */
 @Tag("nodes")
+@Tag("proves:cron")
 class LeavingNodeTest {
   private static final List<String> INHERITED = List.of("cron", "skipping", "every", "reminder");
   private static final List<String> RUNS = new CopyOnWriteArrayList<>();

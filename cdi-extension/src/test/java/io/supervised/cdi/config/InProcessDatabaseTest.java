@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 class InProcessDatabaseTest {
 
   private final Map<String, String> values = new HashMap<>(Map.of(
-      "supervised.transport.bind-address", "127.0.0.4", "supervised.transport.data-source", "shop"));
+      "supervised.transport.bind-address",
+      "127.0.0.4",
+      "supervised.transport.data-source",
+      "shop"));
 
   @Test
   void it_must_be_allowed_for_discovery_and_the_tie_breaker() {
@@ -34,8 +37,9 @@ class InProcessDatabaseTest {
     JdbcDataSource embedded = new JdbcDataSource();
     embedded.setURL("jdbc:h2:mem:");
     Configuration node = new ConfigReader(new TestSettings(values), name -> embedded, name -> {
-      throw new IllegalArgumentException(name);
-    }).node();
+          throw new IllegalArgumentException(name);
+        })
+        .node();
     return List.of(
         ((DatabaseDiscovery) node.cluster().discovery()).table().database().orElseThrow(),
         node.ownership().tieBreaker().orElseThrow().database().orElseThrow());
