@@ -63,6 +63,7 @@ record CampaignOptions(
       --durability=each-call   or handoff, every: when they keep it
       --lease=3000       ms, of the nodes; pauses and cuts are chosen around it
       --takeover=strict  or fast       --partition=safe   or available: as the settings of a node; the loopback is always fast
+      --store=directory  or memory, where a loss that the nodes report is accepted after the last fault
       --encrypted        nodes have a secret
       --listed=0         only the first so many nodes are on the host list and vote; 0 for all; implies --encrypted
       --replicas=0       copies of each segment with supervised.registry=distributed; 0 for the replicated registry
@@ -183,7 +184,8 @@ record CampaignOptions(
         labels(kinds),
         cluster.ownership().lease().toMillis(),
         cluster.ownership().available() ? "available" : "safe",
-        (cluster.encrypted() ? "encrypted" : "not encrypted")
+        (cluster.stored() ? "directory store, " : "no store, ")
+            + (cluster.encrypted() ? "encrypted" : "not encrypted")
             + (cluster.listed() == 0 ? "" : ", " + cluster.listed() + " listed"),
         cluster.replicas() == 0 ? "replicated" : cluster.replicas() + " replicas",
         roundTrip.toMillis(),

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  * @param heapMegabytes of each node
  * @param port first of the ports that nodes listen on
  * @param ownership the safety and speed of failover
+ * @param stored whether nodes have a directory store
  * @param encrypted whether nodes have a secret
  * @param listed how many nodes are on the host list; 0 for all
  * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
@@ -44,6 +45,7 @@ record ClusterOptions(
     int heapMegabytes,
     int port,
     OwnershipOptions ownership,
+    boolean stored,
     boolean encrypted,
     int listed,
     int replicas,
@@ -83,6 +85,7 @@ record ClusterOptions(
       "lease",
       "takeover",
       "partition",
+      "store",
       "encrypted",
       "listed",
       "replicas",
@@ -114,6 +117,7 @@ record ClusterOptions(
         line.number("heap", 96, 32),
         line.number("port", 19_200, 1024),
         ownership(line),
+        line.choice("store", "directory", "memory").equals("directory"),
         line.yes("encrypted") || listed > 0,
         listed,
         line.number("replicas", 0, 0),
@@ -169,6 +173,7 @@ record ClusterOptions(
         heapMegabytes,
         port,
         ownership,
+        stored,
         encrypted,
         listed,
         replicas,

@@ -62,6 +62,7 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
             options.trustsRefusals(Set.copyOf(peers).size() > 1),
             wanted.available(),
             wanted.tieBreaker()),
+        options.stored(),
         options.encrypted(),
         options.replicas(),
         options.explained() ? options.adminPort() : 0);

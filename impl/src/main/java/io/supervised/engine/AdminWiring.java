@@ -108,9 +108,7 @@ final class AdminWiring {
     new EntityQueryRoute(configuration, plan.beans(), slot.features().queries).addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(
-        "/api/accept-loss",
-        new LossRoute(configuration.cluster(), parts.hosting.registry, node::acceptLoss),
-        "dry-run");
+        "/api/accept-loss", new LossRoute(configuration.cluster(), node::lostSegments), "dry-run");
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(parts));
     return routes;
   }

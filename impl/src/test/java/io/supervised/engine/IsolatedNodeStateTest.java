@@ -87,6 +87,7 @@ class IsolatedNodeStateTest {
 
   @Test
   void the_states_on_a_sole_survivor_are_available_after_the_others_restart() throws Exception {
+    trustsRefusals = true; // or it could not know that the others have not continued without it
     startCluster();
     Set<String> lamps =
         Set.copyOf(supervisor(0).children().stream().map(ChildInfo::name).toList());

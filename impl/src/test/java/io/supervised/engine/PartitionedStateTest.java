@@ -82,7 +82,7 @@ class PartitionedStateTest {
         .contains("\"segments\":" + single.segments() / 2, "SUPV07213");
     assertThat(BackupCluster.command(a, 1, "backup", folder.resolve("backup")))
         .contains("SUPV07201");
-    assertThat(node(a).acceptLoss()).hasSize(single.segments() / 2);
+    assertThat(node(a).lostSegments().accept()).hasSize(single.segments() / 2);
     assertThat(problems(a)).isEmpty();
     NAMES.forEach(
         name -> assertThat(StoredCounter.add(a, name, 1)).isIn(101, lost.contains(name) ? 1 : 101));

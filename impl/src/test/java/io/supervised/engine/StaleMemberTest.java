@@ -19,10 +19,12 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePartition;
 import io.supervised.engine.node.log.EngineLog;
 import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.launcher.TimeFactor;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,6 +37,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -57,6 +60,7 @@ class StaleMemberTest {
 
   private volatile boolean storeIsDown;
   private boolean stored;
+  private Optional<Path> directories = Optional.empty();
   private ClusterSupervisor current;
   private ClusterSupervisor returning;
 
@@ -76,12 +80,7 @@ class StaleMemberTest {
     resumeGrid.run();
     NodePartition.awaitOwners(node(returning), 1);
 
-    assertThatThrownBy(() -> returning
-            .child(StoredCounter.class, "c-0")
-            .within(LEASE)
-            .call(counter -> counter.add(0)))
-        .isInstanceOf(NotExecutedException.class);
-    assertThat(problems()).contains("SUPV07908", ports.get(0).toString());
+    assertUnavailable();
     assertThat(returning.problems().all())
         .filteredOn(problem -> problem.message().matches("SUPV0(7908|1161).*"))
         .hasSize(2)
@@ -131,6 +130,46 @@ class StaleMemberTest {
 
     assertCountersAdvanceTo(2, returning);
     assertThat(log.with("SUPV07118")).hasSize(1);
+  }
+
+  @ParameterizedTest(name = "partitioned: {0}")
+  @ValueSource(booleans = {false, true})
+  void without_a_store_it_waits_for_the_operator_if_the_other_node_dies(boolean partitioned)
+      throws Exception {
+    outliveOtherNode(readmitWithOutdatedGrid(partitioned));
+    assertUnavailable();
+    current = start(0, partitioned);
+    assertUnavailable();
+
+    assertThat(node(returning).lostSegments().all()).hasSize(64);
+    assertThat(node(returning).lostSegments().accept()).hasSize(64);
+
+    assertCountersAdvanceTo(2, current);
+    assertThat(problems()).doesNotContain("SUPV07908");
+  }
+
+  @ParameterizedTest(name = "partitioned: {0}")
+  @ValueSource(booleans = {false, true})
+  void it_continues_when_the_other_node_restarts_on_its_directory(
+      boolean partitioned, @TempDir Path folder) throws Exception {
+    directories = Optional.of(folder);
+    outliveOtherNode(readmitWithOutdatedGrid(partitioned));
+    assertUnavailable();
+
+    current = start(0, partitioned);
+
+    assertCountersAdvanceTo(3, returning);
+    assertThat(problems()).doesNotContain("SUPV07908");
+    nodes.close(); // before the directories are deleted
+  }
+
+  private void assertUnavailable() {
+    assertThatThrownBy(() -> returning
+            .child(StoredCounter.class, "c-0")
+            .within(LEASE)
+            .call(counter -> counter.add(0)))
+        .isInstanceOf(NotExecutedException.class);
+    assertThat(problems()).contains("SUPV07908", ports.get(0).toString());
   }
 
   private void outliveOtherNode(Runnable resumeGrid) {
@@ -192,6 +231,10 @@ class StaleMemberTest {
     if (stored) {
       options =
           options.with(DatabaseStore.in(this::storeSource, options.name(), 64, Clock.systemUTC()));
+    }
+    if (directories.isPresent()) {
+      Path own = directories.get().resolve("node-" + number);
+      options = options.with(Store.in(own, options.name(), 64, false, Clock.systemUTC()));
     }
     JdbcTieBreaker arbiter = new JdbcTieBreaker(() -> source(number), options.name(), SOON);
     return nodes.start(

@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 public enum EventKind {
   /** The process has begun; its id and the time it started, {@code pid/ticks}. */
   BOOT(Subject.NONE, Pattern.compile("\\d+/\\d+")),
+  /** The process has a store, so that nothing acknowledged may end with the processes. */
+  STORED(Subject.NONE, Detail.NONE),
   /** The process runs: written every few milliseconds, so that a gap shows when it did not. */
   TICK(Subject.NONE, Detail.NONE),
   /** The node is a member; the incarnation that the engine gave it. */
@@ -36,6 +38,12 @@ public enum EventKind {
   LEASE(Subject.NONE, Pattern.compile("-?\\d+")),
   /** The node may run no children. */
   LEASE_LOST(Subject.NONE, Detail.ANY),
+  /** The node begins to wait for former members, which may have changes that the members lack. */
+  WAIT_BEGIN(Subject.NONE, Detail.NONE),
+  /** That wait is over. */
+  WAIT_END(Subject.NONE, Detail.NONE),
+  /** The node is about to give up those changes. */
+  LOSS_ACCEPTED(Subject.NONE, Detail.NONE),
   /** The node was notified of a new member, {@code name/incarnation}. */
   NODEUP(Subject.NONE, Detail.MEMBER),
   /** The node was notified of a member's departure, {@code name/incarnation}. */

@@ -9,6 +9,8 @@ import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.tls.SharedSecret;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.store.backend.FailurePolicy;
 import io.supervised.faults.check.Checker;
 import io.supervised.faults.history.EventKind;
 import io.supervised.faults.history.EventLog;
@@ -46,6 +48,9 @@ public final class FaultyNode {
     NodeSettings settings = NodeSettings.of(System.getProperties());
     EventLog log = EventLog.open(History.file(settings.folder(), settings.life()), settings.life());
     log.write(EventKind.BOOT, ProcessId.own().text());
+    if (settings.stored()) {
+      log.write(EventKind.STORED);
+    }
     Ticker.start(log);
     ClusterSupervisor node = node(settings, log);
     try {
@@ -56,6 +61,7 @@ public final class FaultyNode {
     }
     log.write(EventKind.JOINED, node.localNode().incarnation().toString());
     settings.counters().names().forEach(name -> Caller.start(node, name, settings, log));
+    LossWatcher.start(node, settings, log);
     Unrest.start(node, settings);
     UsageLog.start(log, settings.load());
     System.in.transferTo(OutputStream.nullOutputStream());
@@ -92,6 +98,11 @@ public final class FaultyNode {
         settings.cluster(), settings.discovery(), SEGMENTS, false, START_TIMEOUT);
     if (settings.replicas() > 0) {
       cluster = cluster.partitioned(new ReplicaOptions(settings.replicas(), Optional.empty()));
+    }
+    if (settings.stored()) {
+      cluster = cluster.with(
+          Store.in(settings.storeDirectory(), settings.cluster(), SEGMENTS, true, Clock.systemUTC())
+              .with(new FailurePolicy(true, FailurePolicy.DEFAULT.timeout())));
     }
     SharedSecret secret = SharedSecret.of(SECRET, settings.cluster(), Clock.systemUTC());
     return Configuration.defaults()

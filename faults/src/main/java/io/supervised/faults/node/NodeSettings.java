@@ -31,6 +31,7 @@ import java.util.Set;
  * @param counters those that have state besides
  * @param load what the node does besides
  * @param ownership the safety and speed of failover
+ * @param stored whether nodes have a directory store
  * @param encrypted whether nodes have a secret
  * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
  * @param adminPort the first port of the admin endpoints; 0 for none
@@ -48,6 +49,7 @@ public record NodeSettings(
     Counters counters,
     Load load,
     OwnershipOptions ownership,
+    boolean stored,
     boolean encrypted,
     int replicas,
     int adminPort) {
@@ -75,6 +77,7 @@ public record NodeSettings(
         option("lease", Long.toString(ownership.lease().toMillis())),
         option("fast", Boolean.toString(ownership.trustsRefusals())),
         option("available", Boolean.toString(ownership.available())),
+        option("stored", Boolean.toString(stored)),
         option("encrypted", Boolean.toString(encrypted)),
         option("replicas", Integer.toString(replicas)),
         option("admin-port", Integer.toString(adminPort)));
@@ -95,6 +98,7 @@ public record NodeSettings(
         new Load(
             number(properties, "call"), number(properties, "unrest"), number(properties, "usage")),
         ownership(properties),
+        Boolean.parseBoolean(text(properties, "stored")),
         Boolean.parseBoolean(text(properties, "encrypted")),
         number(properties, "replicas"),
         number(properties, "admin-port"));
@@ -121,6 +125,11 @@ public record NodeSettings(
     return Set.copyOf(peers).size() > 1
         ? new HostsDiscovery(new NodePorts(address, port), places)
         : new LocalDiscovery(port, portRange);
+  }
+
+  /** The directory of the store: one for each host. */
+  Path storeDirectory() {
+    return folder.resolve("store-" + address);
   }
 
   /** How many children all nodes share, of both kinds. */

@@ -216,7 +216,24 @@ class CountersTest {
 
     @Test
     void all_is_forgotten_when_all_who_knew_are_dead() {
-      CallCounts calls = good(members()
+      CallCounts calls = good(restartedEmpty());
+      assertThat(calls.lost()).isZero();
+      assertThat(calls.forgotten()).isEqualTo(1);
+    }
+
+    @Test
+    void all_is_forgotten_when_an_operator_accepts_the_loss() {
+      CallCounts calls = good(survivedByEvictedNode().told("b", 5500, EventKind.LOSS_ACCEPTED, ""));
+      assertThat(calls.forgotten()).isEqualTo(1);
+    }
+
+    @Test
+    void but_not_when_an_evicted_node_serves_its_copy_unasked() {
+      assertThat(survivedByEvictedNode().check().calls().lost()).isEqualTo(1);
+    }
+
+    private Story restartedEmpty() {
+      return members()
           .counted("a", 1, 1000, 1, "a")
           .kill("b", 5000)
           .kill("a", 5010)
@@ -226,20 +243,26 @@ class CountersTest {
           .told("a#2", 6000, EventKind.JOINED, "z")
           .begin("a#2", "c", 2, 6100)
           .counted("a#2", 1, 7000, 1, "a#2")
-          .read("a#2", 8000, "1;a#2=1"));
-      assertThat(calls.lost()).isZero();
-      assertThat(calls.forgotten()).isEqualTo(1);
+          .read("a#2", 8000, "1;a#2=1");
     }
 
-    @Test
-    void all_is_forgotten_when_none_is_left_but_one_that_was_put_out() {
-      CallCounts calls = good(putOut()
+    private Story survivedByEvictedNode() {
+      return putOut()
           .counted("a", 1, 4500, 1, "a")
           .kill("a", 5000)
           .driver(5001, EventKind.EXITED, "a#1", "137")
           .begin("b", "c", 2, 6000)
-          .read("b", 7000, "0"));
-      assertThat(calls.forgotten()).isEqualTo(1);
+          .read("b", 7000, "0");
+    }
+
+    @Test
+    void nor_when_all_nodes_die_with_a_store() {
+      assertThat(restartedEmpty()
+              .told("a", 5, EventKind.STORED, "")
+              .check()
+              .calls()
+              .lost())
+          .isEqualTo(1);
     }
   }
 

@@ -27,6 +27,7 @@ class NodeSettingsTest {
         new Counters(4, Durability.EACH_CALL),
         new Load(10, 20, 30),
         OwnershipOptions.defaults(),
+        false,
         true,
         3,
         7100);

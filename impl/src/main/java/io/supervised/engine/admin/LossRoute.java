@@ -7,18 +7,16 @@ import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Warning;
 import io.supervised.engine.admin.log.AdminLog;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.node.recovery.LostSegments;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.registry.store.backend.RowLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** The route that gives up lost state, or only says what that would mean. */
-public record LossRoute(
-    ClusterOptions cluster, ChildRegistry registry, Supplier<Set<Integer>> acceptLoss)
+public record LossRoute(ClusterOptions cluster, Supplier<LostSegments> segments)
     implements HttpRoute {
 
   private record Report(
@@ -34,7 +32,7 @@ public record LossRoute(
     Optional<RowLoss> loss = cluster.store().flatMap(Store::loss);
     boolean rows =
         dryRun ? loss.isPresent() : cluster.store().map(Store::acceptLoss).orElse(false);
-    int lost = (dryRun ? registry.guard().lost() : acceptLoss.get()).size();
+    int lost = (dryRun ? segments.get().all() : segments.get().accept()).size();
     List<String> consequences = new ArrayList<>();
     if (rows) {
       consequences.add(AdminLog.LOG.rowsGivenUp());

@@ -49,29 +49,52 @@ final class NextEpoch {
         accepted.stream()
             .map(member -> new Enrolled(member, ballot.number(), startsEmpty))
             .toList(),
-        Map.of());
+        startsEmpty ? Map.of() : LastWriters.awaitedBy(state, accepted));
   }
 
   private static EpochRecord after(State state, Ballot ballot, EpochRecord base) {
     List<Enrolled> enrolled = new ArrayList<>();
-    Map<NodeId, Address> ghosts = new TreeMap<>(base.ghosts());
+    List<Enrolled> removed = new ArrayList<>();
     for (Enrolled each : base.enrolled().values()) {
       NodeId id = each.member().id();
-      if (id.equals(state.id()) || !EvictionPolicy.removes(state, ballot, id)) {
-        enrolled.add(each.inSync(isInSync(state, ballot, base, id)));
-      } else if (!EvictionPolicy.hasLeft(state, id)) {
-        ghosts.put(id, each.member().address());
-      }
+      boolean stays = id.equals(state.id()) || !EvictionPolicy.removes(state, ballot, id);
+      (stays ? enrolled : removed).add(each.inSync(isInSync(state, ballot, base, id)));
     }
-    ghosts
-        .entrySet()
-        .removeIf(ghost -> MembershipWatcher.isGone(state, ghost.getKey(), ghost.getValue()));
+    Map<NodeId, Address> ghosts = ghosts(state, base, enrolled, removed);
     for (Member newcomer : newcomers(state, enrolled)) {
+      if (enrolled.stream().noneMatch(Enrolled::inSync)
+          && LastWriters.bringsAllJournals(newcomer)) {
+        ghosts.clear();
+      }
       enrolled.add(new Enrolled(newcomer, ballot.number(), false));
       // a node that never learned of its earlier membership
       ghosts.remove(newcomer.id()); // against ghosts that are back
     }
     return EpochRecord.of(ballot.number(), enrolled, ghosts);
+  }
+
+  /** The former members that may still run. If no member that stays is in sync, also those that may have had the data. */
+  private static Map<NodeId, Address> ghosts(
+      State state, EpochRecord base, List<Enrolled> staying, List<Enrolled> removed) {
+    Map<NodeId, Address> ghosts = new TreeMap<>(base.ghosts());
+    removed.stream()
+        .map(Enrolled::member)
+        .filter(member -> !EvictionPolicy.hasLeft(state, member.id()))
+        .forEach(member -> ghosts.put(member.id(), member.address()));
+    ghosts
+        .entrySet()
+        .removeIf(ghost -> MembershipWatcher.isGone(state, ghost.getKey(), ghost.getValue()));
+    if (staying.stream().anyMatch(Enrolled::inSync) || LastWriters.areDispensable(state)) {
+      return ghosts;
+    }
+    if (removed.stream().noneMatch(Enrolled::inSync)) {
+      ghosts.putAll(base.ghosts());
+    }
+    removed.stream()
+        .map(Enrolled::member)
+        .filter(member -> LastWriters.mayHaveWrites(state, base, member))
+        .forEach(member -> ghosts.put(member.id(), member.address()));
+    return ghosts;
   }
 
   private static boolean isInSync(State state, Ballot ballot, EpochRecord base, NodeId member) {

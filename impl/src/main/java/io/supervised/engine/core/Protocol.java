@@ -123,6 +123,8 @@ public final class Protocol {
       return Drainer.drain(state, drain.wanted());
     } else if (event instanceof Input.Rebalance) {
       return Drainer.rebalance(state);
+    } else if (event instanceof Input.AcceptLoss) {
+      return RegistryCatchUp.onLossAccepted(state);
     } else if (event instanceof Input.Leave) {
       return SegmentHolder.leave(state);
     } else if (event instanceof Input.End) {

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  * Determines which members are in sync, which means that they have all acknowledged data. A member is in sync
  * once its data grid contains every live member, one of them is in sync, and it has verified its copy against theirs. The view
  * alone proves nothing, because it may be from before an eviction, and precedes the state transfer. The member stays in sync, because a write is acknowledged
- * only when all live members have it. Founders without earlier data are in sync from the start.
+ * only when all live members have it. Founders without earlier data are in sync from the start. If no member is in sync, they
+ * wait for the {@link LastWriters}.
  *
  * <p>A member that is not in sync holds no segment and writes nothing, because its stale copy would resurrect terminated
  * children.
@@ -65,7 +66,7 @@ final class RegistryCatchUp {
       anyInSync |= isInSync(state, epoch, id);
       anyInSync |= holdsSegment(state, id); // against non-voters that never catch up
     }
-    return anyInSync || areAllGone(state, epoch);
+    return anyInSync || awaited(state, epoch, withDeadMembers(state, epoch)).isEmpty();
   }
 
   /** Only voters receive the renewals in which members report being in sync. The others infer it from the leader's table. */
@@ -95,21 +96,42 @@ final class RegistryCatchUp {
         .anyMatch(id -> isInSync(state, epoch, id) || holdsSegment(state, id))) {
       return List.of();
     }
-    return epoch.ghosts().entrySet().stream()
-        .filter(ghost -> !MembershipWatcher.isGone(state, ghost.getKey(), ghost.getValue()))
-        .map(Map.Entry::getValue)
-        .distinct()
-        .toList();
+    return awaited(state, epoch, epoch.ghosts()).values().stream().distinct().toList();
   }
 
-  /** Whether no node remains that could have more data than the members. */
-  private static boolean areAllGone(State state, EpochRecord epoch) {
-    Map<NodeId, Address> previous = new TreeMap<>(epoch.ghosts());
+  /** Those of the former members that could have more data than the members. */
+  private static Map<NodeId, Address> awaited(
+      State state, EpochRecord epoch, Map<NodeId, Address> former) {
+    if (state.acceptsLoss()) {
+      return Map.of();
+    }
+    if (!LastWriters.areDispensable(state)) { // against stale copies after a death
+      List<Member> live = epoch.members().stream()
+          .filter(member -> !state.peers().isDead(member.id()))
+          .toList();
+      return LastWriters.missing(state, live, former);
+    }
+    Map<NodeId, Address> running = new TreeMap<>(former);
+    running
+        .entrySet()
+        .removeIf(node -> MembershipWatcher.isGone(state, node.getKey(), node.getValue()));
+    return running;
+  }
+
+  /** The ghosts, and the dead members that the next epoch can add to them. */
+  private static Map<NodeId, Address> withDeadMembers(State state, EpochRecord epoch) {
+    Map<NodeId, Address> former = new TreeMap<>(epoch.ghosts());
     epoch.members().stream()
         .filter(member -> state.peers().isDead(member.id()))
-        .forEach(member -> previous.put(member.id(), member.address()));
-    return previous.entrySet().stream()
-        .allMatch(node -> MembershipWatcher.isGone(state, node.getKey(), node.getValue()));
+        .forEach(member -> former.put(member.id(), member.address()));
+    return former;
+  }
+
+  /** The node still compares its copy with those of the other members, which then follow it. */
+  static Step onLossAccepted(State state) {
+    return state.awaitedGhosts().isEmpty()
+        ? Step.of(state)
+        : Leader.assign(updateInSync(state.acceptingLoss()));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.CopyLabels;
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.FormatLevels;
@@ -23,6 +24,7 @@ import io.supervised.engine.core.state.ProtocolConfig;
 import io.supervised.engine.core.state.SegmentRoutes;
 import io.supervised.engine.core.state.Timing;
 import io.supervised.engine.core.state.VoterState;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +50,7 @@ public final class State implements Cloneable {
   }
 
   private ProtocolConfig config;
-  private final Member self;
+  private Member self;
   private final long startedAt;
   private MemberStatus status = MemberStatus.FRESH;
   private Time now;
@@ -67,6 +69,7 @@ public final class State implements Cloneable {
   private boolean inSync;
   private List<Member> previousMembers = List.of();
   private boolean mayLackWrites;
+  private boolean acceptsLoss;
   private boolean hasEarlierData;
   private boolean served;
   private long storedRound;
@@ -375,9 +378,18 @@ public final class State implements Cloneable {
     return mayLackWrites;
   }
 
-  /** The addresses of the evicted nodes that the members wait for, because none of the members is in sync. */
+  /** The addresses of the former members that the members wait for, because none of the members is in sync. */
   public List<Address> awaitedGhosts() {
     return inSync || epoch == null ? List.of() : RegistryCatchUp.awaitedGhosts(this, epoch);
+  }
+
+  /** Whether an operator has given up the changes of those nodes. */
+  boolean acceptsLoss() {
+    return acceptsLoss;
+  }
+
+  State acceptingLoss() {
+    return copy(copy -> copy.acceptsLoss = true);
   }
 
   /** The other members that are not proved dead. */
@@ -548,6 +560,17 @@ public final class State implements Cloneable {
     });
   }
 
+  /**
+   * Marks a new node that has found entries in a directory store.
+   *
+   * @param shared whether all nodes write their journals to that directory
+   */
+  public State withJournals(boolean shared) {
+    Set<String> labels = new HashSet<>(self.labels());
+    labels.add(shared ? CopyLabels.ALL_JOURNALS : CopyLabels.OWN_JOURNALS);
+    return copy(copy -> copy.self = self.withLabels(labels));
+  }
+
   /** Whether only the margin of {@link #withStoredRound}, and no vote, stands against an epoch. */
   boolean isWithinMargin(Epoch next) {
     return voterState.acceptor().promised().leader().equals(NodeId.LOWEST)
@@ -559,7 +582,10 @@ public final class State implements Cloneable {
    * acknowledged data.
    */
   State nextIncarnation() {
-    State fresh = new State(config, SurvivorQuorum.nextIncarnation(self, served), now);
+    Member former = LastWriters.ending(this)
+        .map(membership -> self.withLabels(membership.announce(self.labels())))
+        .orElse(self);
+    State fresh = new State(config, SurvivorQuorum.nextIncarnation(former, served), now);
     fresh.peers =
         PeerObservations.NONE.withContactsAndCandidates(peers.contacts(), peers.candidates());
     fresh.proposer = ProposerState.NONE.withHighestRound(proposer.highestRound());

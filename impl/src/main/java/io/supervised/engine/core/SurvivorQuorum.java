@@ -1,6 +1,7 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.member.ClusterHosts;
+import io.supervised.engine.core.member.CopyLabels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.core.member.NodeId;
 import io.supervised.engine.core.state.PeerObservations.Candidate;
@@ -17,16 +18,13 @@ import java.util.TreeSet;
  */
 final class SurvivorQuorum {
 
-  /** A label, because the level 1 release relays labels unchanged. */
-  private static final String LABEL = "supervised.process:survivor";
-
   private SurvivorQuorum() {}
 
   /** The next incarnation of a member. */
   static Member nextIncarnation(Member member, boolean served) {
     Set<String> labels = new TreeSet<>(member.labels());
     if (served) { // against survivors that never caught up
-      labels.add(LABEL);
+      labels.add(CopyLabels.SURVIVOR);
     }
     return member.nextIncarnation(labels);
   }
@@ -39,7 +37,7 @@ final class SurvivorQuorum {
     }
     long addresses = BootstrapQuorum.holders(state, voters).stream()
         .flatMap(voter -> member(state, voter).stream())
-        .filter(member -> member.labels().contains(LABEL))
+        .filter(member -> member.labels().contains(CopyLabels.SURVIVOR))
         .map(Member::address)
         .filter(hosts.addresses()::contains)
         .distinct()

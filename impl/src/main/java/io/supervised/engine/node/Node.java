@@ -25,6 +25,7 @@ import io.supervised.engine.node.loop.EventLoop;
 import io.supervised.engine.node.loop.NodeClock;
 import io.supervised.engine.node.probe.NodeFaults;
 import io.supervised.engine.node.probe.NodeProbe;
+import io.supervised.engine.node.recovery.LostSegments;
 import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.node.schedule.NodeLifecycle.Stage;
 import io.supervised.engine.node.schedule.TaskTimer;
@@ -201,14 +202,10 @@ public final class Node {
     return plan;
   }
 
-  /** Makes the segments that have no current replica available, and returns them. */
-  public Set<Integer> acceptLoss() {
-    return parts
-        .connections
-        .cluster()
-        .replicas()
-        .map(ReplicaManager::acceptLoss)
-        .orElse(Set.of());
+  /** The segments of which the members have no current copy. */
+  public LostSegments lostSegments() {
+    return new LostSegments(
+        parts.loop, parts.hosting.registry.guard(), parts.connections.cluster().replicas());
   }
 
   /** Returns the operations on children, with the given deadline or else the configured one. */

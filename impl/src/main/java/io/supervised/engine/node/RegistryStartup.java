@@ -6,6 +6,7 @@ import io.supervised.StartupException;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.node.health.StoreKindCheck;
 import io.supervised.engine.node.log.EngineLog;
@@ -117,6 +118,10 @@ record RegistryStartup(
     if (restored.lastRound() > 0) {
       long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
       loop.initialize(loop.state().withStoredRound(restored.lastRound(), margin));
+    }
+    if (!store.isShared() && store.progress() > 0) {
+      boolean oneMachine = configuration.cluster().discovery() instanceof LocalDiscovery;
+      loop.initialize(loop.state().withJournals(oneMachine));
     }
     return Optional.of(restored);
   }

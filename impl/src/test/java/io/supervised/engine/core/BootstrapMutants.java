@@ -28,8 +28,9 @@ final class BootstrapMutants {
       without("rounds of a previous cluster", "S4"),
       without("losing the data of unreachable nodes", "S1 S3").foundBy(REFOUNDING),
       always("survivors that never caught up", "S1 S3").foundBy(CASCADE),
-      instead("too few survivors", "$1 > 0", "S1 S3").foundBy(CASCADE),
-      never("ghosts with a new incarnation", "S1 S3").foundBy(CASCADE),
+      instead("too few survivors", "$1 > 0", "S1 S3").withoutLastWriters().foundBy(CASCADE),
+      never("ghosts with a new incarnation", "S1 S3").withoutLastWriters().foundBy(CASCADE),
+      never("stale copies after a death", "S3").foundBy(Plan.Family.REGISTRY),
       always("losing the data on another disk", "S3 S4").foundBy(STORED),
       without("reusing stored rounds", "S3 S4").foundBy(STORED),
       without("bootstrapping without earlier data", "S1 S3").foundBy(CASCADE),
@@ -39,7 +40,7 @@ final class BootstrapMutants {
 
       // ---- admission and merge
       without("being refused for its own name", "AWAY"),
-      never("founders in a previous cluster", "S2 S4").foundBy(FOUNDING),
+      never("founders in a previous cluster", "S2 S4").withoutLastWriters().foundBy(FOUNDING),
       without("merging with a dead leader", "L1").foundBy(AVAILABLE),
       without("epochs that admit no node", "L1")
           .and(always("forgotten silence", "L1"))

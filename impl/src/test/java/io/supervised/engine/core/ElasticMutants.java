@@ -27,12 +27,12 @@ final class ElasticMutants {
       never("forgetting unlisted nodes", "S1 S3").foundBy(SURVIVORS),
       without("non-voters that never catch up", "L1").foundBy(UNLISTED),
       // ---- list changes
-      always("leases without the next list", "S2 S4").foundBy(RELISTING),
+      always("leases without the next list", "S2 S4").withoutLastWriters().foundBy(RELISTING),
       never("forgotten list changes", "S2 S4").foundBy(RELISTING),
       never("lists that retire early", "S2 S4 L1").foundBy(RELISTING),
       never("two lists that can bootstrap", "S2 S4").foundBy(RELISTING),
       without("lists of dead processes", "S2 S4").foundBy(LATE_LIST),
-      always("founders with different lists", "S2 S4").foundBy(RELISTING),
+      always("founders with different lists", "S2 S4").withoutLastWriters().foundBy(RELISTING),
       // ---- the database
       never("leases without a claim", "S2 S4").foundBy(CLAIMS),
       without("leases on expired claims", "S2 S4").foundBy(CLAIMS),

@@ -53,10 +53,10 @@ final class MembershipMutants {
       instead("suspects with a lease from others", "$1 >= 2", "S2 S4"),
       always("silence taken for death", "S2 S4"),
       without("members that were evicted in between", "S2 S4").foundBy(FOUNDING),
-      without("overlapping incarnations", "S2 S4"),
+      without("overlapping incarnations", "S2 S4").withoutLastWriters(),
       never("growth without a quorum", "S2 S4").foundBy(FOUNDING),
       never("stale refusals", "S2 S4").foundBy(FOUNDING),
-      without("ghosts that are back", "L1").foundBy(REGISTRY),
+      without("ghosts that are back", "L1").withoutLastWriters().foundBy(REGISTRY),
       // ---- broken links
       always("broken links", "L4").foundBy(UNLISTED_LINKS),
       always("broken grid links", "L4").foundBy(LINKS),

@@ -34,6 +34,11 @@ record Mutant(Map<String, String> rules, String breaks, Family family) {
     return new Mutant(Map.of(rule, code), breaks, Family.ANY);
   }
 
+  /** In a cluster that does not wait for its {@link LastWriters}, as with a database store. That wait hides it, or makes it much rarer. */
+  Mutant withoutLastWriters() {
+    return and(always("dispensing with writers", breaks));
+  }
+
   Mutant foundBy(Family other) {
     return new Mutant(rules, breaks, other);
   }

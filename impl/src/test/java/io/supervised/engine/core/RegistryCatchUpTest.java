@@ -7,6 +7,7 @@ import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.NetworkConditions;
 import io.supervised.engine.core.member.Epoch;
+import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.GridView;
 import io.supervised.engine.core.message.GrantId;
 import io.supervised.engine.core.message.Input;
@@ -15,6 +16,7 @@ import io.supervised.engine.core.replica.WriteRule;
 import io.supervised.engine.core.state.HeldSegments;
 import io.supervised.engine.core.state.MoveLimits;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,26 @@ class RegistryCatchUpTest {
     grid(Long.MAX_VALUE, Set.of(IN_SYNC, NEWCOMER));
     pass(500);
     assertThat(leaving.isAlive()).isFalse();
+  }
+
+  @Test
+  void the_death_of_the_only_in_sync_member_leaves_the_newcomer_waiting_for_the_operator() {
+    State newcomer = process(NEWCOMER).stateNow();
+    State alone =
+        MembershipWatcher.onProvedDead(newcomer, process(IN_SYNC).id()).state();
+    assertThat(RegistryCatchUp.updateInSync(alone.withCopyVerifiedUpTo(alone.base()))
+            .isInSync())
+        .isFalse();
+
+    EpochRecord base = requireNonNull(alone.epoch());
+    State waiting = alone
+        .installing(new EpochRecord(
+            base.epoch(),
+            Map.of(alone.id(), requireNonNull(base.enrolled().get(alone.id()))),
+            Map.of(process(IN_SYNC).id(), World.address(IN_SYNC))))
+        .withCopyVerifiedUpTo(base.epoch());
+    assertThat(waiting.awaitedGhosts()).containsExactly(World.address(IN_SYNC));
+    assertThat(RegistryCatchUp.onLossAccepted(waiting).state().isInSync()).isTrue();
   }
 
   @Test

@@ -14,6 +14,7 @@ class RuleTest {
         .extracting(Rule::against)
         .containsExactlyInAnyOrderElementsOf(Mutants.ALL.stream()
             .flatMap(mutant -> mutant.rules().keySet().stream())
+            .distinct()
             .toList());
   }
 }

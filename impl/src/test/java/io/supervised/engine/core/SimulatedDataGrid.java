@@ -449,13 +449,20 @@ final class SimulatedDataGrid {
       if (done.name() == name
           && known.isBehind(done.entry())
           && (world.mustKeepAllData() || done.origin().equals(originOf(holder)))
-          && isKnown(done)) {
+          && (isKnown(done) || mustAwait(done, holder))) {
         throw new Violation(
             "S3",
             holder + " acts on name " + name + " as if " + done.entry()
                 + " had not been acknowledged");
       }
     }
+  }
+
+  /** The death of all nodes with an entry does not allow their cluster to continue without it. */
+  private boolean mustAwait(Acknowledged done, SimulatedProcess holder) {
+    return done.origin().equals(originOf(holder))
+        && !world.lossAccepted
+        && !LastWriters.areDispensable(holder.state());
   }
 
   /** Whether a live process or a disk has the entry. */

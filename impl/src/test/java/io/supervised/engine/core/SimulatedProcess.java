@@ -5,6 +5,7 @@ import io.supervised.engine.core.State.MemberStatus;
 import io.supervised.engine.core.member.Address;
 import io.supervised.engine.core.member.ClusterHosts;
 import io.supervised.engine.core.member.ClusterSettings;
+import io.supervised.engine.core.member.CopyLabels;
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.EpochRecord;
 import io.supervised.engine.core.member.FormatLevels;
@@ -93,8 +94,7 @@ final class SimulatedProcess {
             "none",
             "safe",
             "all"),
-        FormatLevels.announce(
-            elastic ? Set.of(HostListTracker.ELASTIC) : Set.of(), world.plan.formatLevel()));
+        FormatLevels.announce(labels(), world.plan.formatLevel()));
     ProtocolConfig config = new ProtocolConfig(
         World.TIMING,
         hosts(),
@@ -104,6 +104,13 @@ final class SimulatedProcess {
         world.limits());
     this.state = new State(config, self, time());
     world.register(id, this);
+  }
+
+  private Set<String> labels() {
+    if (world.plan.family().hasDatabase()) {
+      return Set.of(CopyLabels.DATABASE);
+    }
+    return world.plan.family().hasElasticList() ? Set.of(HostListTracker.ELASTIC) : Set.of();
   }
 
   private ClusterHosts hosts() {
@@ -172,7 +179,7 @@ final class SimulatedProcess {
 
   /** Marks the node as having stored data up to that round. */
   void setStoredRound(long round) {
-    state = state.withStoredRound(round, 0);
+    state = state.withStoredRound(round, 0).withJournals(false);
   }
 
   /** The state at the current time. */
@@ -381,6 +388,10 @@ final class SimulatedProcess {
     if (!world.hasRegistry()) {
       state = EmptyRegistry.verify(state);
     }
+    if (event instanceof Input.Tick && awaitsOperator()) {
+      world.lossAccepted = true;
+      step(new Input.AcceptLoss());
+    }
     Time now = time();
     Step step = Protocol.step(state, new Input(now, event));
     if (event instanceof Input.Tick && !Protocol.isTickDue(state.at(now)) && !isIdle(step)) {
@@ -391,6 +402,17 @@ final class SimulatedProcess {
       world.database.remove(this);
       world.kill(host, "it has left");
     }
+  }
+
+  /** Once the faults have ended and all processes are members, no further copy can return. */
+  private boolean awaitsOperator() {
+    return world.healed()
+        && !state.awaitedGhosts().isEmpty()
+        && !LastWriters.areDispensable(state)
+        && world.living().size() == world.nodes()
+        && world.living().stream()
+            .map(SimulatedProcess::state)
+            .allMatch(other -> other.isIn(state.base()) && !other.isInSync());
   }
 
   private boolean isIdle(Step step) {

@@ -72,6 +72,9 @@ final class World {
   private final BitSet vanished = new BitSet();
   private int events;
   private int shift;
+  /** Whether an operator has given up the writes of former members. */
+  boolean lossAccepted;
+
   private boolean healed;
   private MoveLimits limits;
 

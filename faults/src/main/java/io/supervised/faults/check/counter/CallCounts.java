@@ -14,7 +14,7 @@ import java.util.Set;
  * @param readings how often counters were read
  * @param lost those with an answer that a later reading lacks
  * @param doubled those that ran twice
- * @param forgotten those with an answer that was given before all members were dead at once; some may be there all the same
+ * @param forgotten those with an answer that was given before the cluster {@linkplain Memory was entitled to forget}; some may be there all the same
  */
 public record CallCounts(
     long acknowledged,

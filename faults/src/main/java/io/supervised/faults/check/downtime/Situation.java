@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * How the nodes stood for a while.
  *
- * @param running those whose processes had joined and ran
+ * @param running those whose processes had joined and ran, and did not wait for nodes with later changes
  * @param dead those whose last process has ended, and no other of their name has joined since
  * @param members those that the last news of members names
  * @param cut links that did not carry everything, {@code from>to}

@@ -22,6 +22,7 @@ public final class Situations {
 
   private final List<Change> changes = new ArrayList<>();
   private final Set<String> running = new HashSet<>();
+  private final Set<String> waiting = new HashSet<>(); // for nodes with later changes
   private final Set<String> dead = new HashSet<>();
   private final Map<String, String> members = new HashMap<>(); // incarnation, by name
   private Set<String> cut = Set.of();
@@ -74,6 +75,8 @@ public final class Situations {
       }
       case NODEUP -> members.put(name(event.detail()), incarnation(event.detail()));
       case NODEDOWN -> members.remove(name(event.detail()), incarnation(event.detail()));
+      case WAIT_BEGIN -> waiting.add(event.life().node());
+      case WAIT_END, BOOT -> waiting.remove(event.life().node());
       case EXITED -> dead.add(event.child().substring(0, event.child().indexOf('#')));
       case LINKS ->
         cut = event.detail().isEmpty() ? Set.of() : Set.of(event.detail().split(",", -1));
@@ -97,7 +100,9 @@ public final class Situations {
       long until = next + 1 < changes.size() ? changes.get(next + 1).at() : end;
       Span span = new Span(changes.get(next).at(), Math.min(until, end));
       if (!span.isEmpty()) {
-        all.add(new Situation(span, running, dead, members.keySet(), cut));
+        Set<String> able = new HashSet<>(running);
+        able.removeAll(waiting);
+        all.add(new Situation(span, able, dead, members.keySet(), cut));
       }
     }
     return all;

@@ -190,7 +190,7 @@ public interface ClusterLog extends BasicLogger {
   @Message(
       id = 7908,
       value =
-          "The nodes at %s were evicted before the members had caught up with them, so no child runs. %s")
+          "The nodes at %s are no members, and may have acknowledged changes that the members lack, so no child runs. %s")
   String dataOnEvictedNodes(List<NodePorts> nodes, String advice);
 
   @LogMessage(level = Logger.Level.WARN)

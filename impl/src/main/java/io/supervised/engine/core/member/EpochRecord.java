@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * A membership: the value that is decided for each epoch.
  *
  * @param enrolled the members, oldest first
- * @param ghosts nodes that were evicted without proof of death and may still be running, with their addresses
+ * @param ghosts nodes that were evicted without proof of death and may still be running, and while no member is in sync also those that
+ *     may have had the data; with their addresses
  * @param hostLists see {@code HostListTracker.toRecord}
  * @param generation of a cluster with {@code DatabaseArbitration}, otherwise {@link Epoch#NONE}
  */

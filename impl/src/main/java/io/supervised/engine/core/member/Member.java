@@ -27,6 +27,10 @@ public record Member(
     return new ClusterNode(name, id.incarnation());
   }
 
+  public Member withLabels(Set<String> others) {
+    return new Member(id, name, address, data, settings, others);
+  }
+
   public Member nextIncarnation(Set<String> nextLabels) {
     return new Member(id.next(), name, address, data, settings, nextLabels);
   }

@@ -77,6 +77,9 @@ public record Input(Time time, Event event) {
   /** Segments are to be rebalanced immediately, also to members that have just joined. */
   public record Rebalance() implements Event {}
 
+  /** An operator gives up the changes that only the awaited ghosts have. */
+  public record AcceptLoss() implements Event {}
+
   /** This node is to leave the cluster gracefully. */
   public record Leave() implements Event {}
 

@@ -25,12 +25,14 @@ public final class RestartAdvice {
   }
 
   /**
-   * The advice for evicted nodes that have changes that the members lack. A directory does not protect these, because the members continue
-   * with their older copy as soon as those nodes have died.
+   * The advice for evicted nodes that have changes that the members lack.
    *
    * @param like a member with their kind of store
    */
   public static String forAwaited(Member like) {
+    if (StoreKindCheck.usesDirectory(like)) {
+      return EngineLog.LOG.startEvictedNodesOnTheirDirectories();
+    }
     return StoreKindCheck.usesDatabase(like)
         ? EngineLog.LOG.restartEvictedNodesIfStored()
         : EngineLog.LOG.keepEvictedNodes();

@@ -2,6 +2,7 @@ package io.supervised.engine.node.health;
 
 import io.supervised.engine.base.database.DatabaseLog;
 import io.supervised.engine.base.problem.Problems;
+import io.supervised.engine.core.member.CopyLabels;
 import io.supervised.engine.core.member.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
@@ -19,18 +20,19 @@ import java.util.TreeMap;
 public final class StoreKindCheck {
 
   private static final String PREFIX = "supervised.store:";
-  private static final String DATABASE = "database";
   private static final String DIRECTORY = "directory";
 
   private Optional<Problem> problem = Optional.empty();
 
   /** The label by which a member announces its kind of store. */
   public static String label(Optional<Store> store) {
-    return PREFIX + store.map(used -> used.isShared() ? DATABASE : DIRECTORY).orElse("none");
+    return store
+        .map(used -> used.isShared() ? CopyLabels.DATABASE : PREFIX + DIRECTORY)
+        .orElse(PREFIX + "none");
   }
 
   public static boolean usesDatabase(Member member) {
-    return member.labels().contains(PREFIX + DATABASE);
+    return CopyLabels.usesDatabase(member);
   }
 
   static boolean usesDirectory(Member member) {

@@ -403,9 +403,17 @@ public interface EngineLog extends BasicLogger {
   @Message(
       id = Message.NONE,
       value =
-          "Restore the connection to the evicted nodes. Do not restart, stop or replace them: without a database"
-              + " store, that loses the changes that only they have")
+          "Restore the connection to the evicted nodes. Do not restart, stop or replace them: without a"
+              + " store, that loses the changes that only they have. If their processes have ended, continue"
+              + " without those changes with 'supervised accept-loss', or restart all nodes to start empty")
   String keepEvictedNodes();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "Restore the connection to the evicted nodes, and start those that have ended on their store directories."
+              + " If the directories are lost, continue without their changes with 'supervised accept-loss'")
+  String startEvictedNodesOnTheirDirectories();
 
   @Message(
       id = Message.NONE,

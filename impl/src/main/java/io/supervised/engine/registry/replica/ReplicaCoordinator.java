@@ -7,7 +7,6 @@ import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Epoch;
 import io.supervised.engine.core.member.GridView;
-import io.supervised.engine.core.replica.InSyncTable.Status;
 import io.supervised.engine.core.replica.ReplicaRound;
 import io.supervised.engine.core.replica.ReplicaRound.Outcome;
 import io.supervised.engine.core.replica.WriteRule;
@@ -120,14 +119,13 @@ final class ReplicaCoordinator {
         .collect(Collectors.toSet());
   }
 
-  /** Returns the segments that were lost, once they are available. Segments that are lost later are not affected. */
-  synchronized Set<Integer> acceptLoss() throws InterruptedException {
-    Set<Integer> lost = local.state().active().segments(Status.LOST);
+  /** Returns the segments once they are available. Other segments that are lost meanwhile are not affected. */
+  synchronized Set<Integer> acceptLoss(Set<Integer> lost) throws InterruptedException {
     long deadline = System.nanoTime() + ACCEPT_TIMEOUT.toNanos();
     expendable = lost;
     wake();
     try {
-      while (!local.state().active().segments(Status.AVAILABLE).containsAll(lost)) {
+      while (!areServed(lost)) {
         if (System.nanoTime() - deadline > 0 || !context.state().get().hasQuorum()) {
           throw RegistryLog.REPLICA_LOG.lossNotAccepted(context.node());
         }
@@ -140,5 +138,11 @@ final class ReplicaCoordinator {
       RegistryLog.REPLICA_LOG.lossAccepted(lost);
     }
     return lost;
+  }
+
+  private boolean areServed(Set<Integer> segments) {
+    return segments.stream()
+        .allMatch(segment ->
+            local.state().serves(segment, local.view(), context.self().id()));
   }
 }

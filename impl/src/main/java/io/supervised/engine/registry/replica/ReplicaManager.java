@@ -158,14 +158,14 @@ public final class ReplicaManager implements FrameChannel.Receiver {
   }
 
   /**
-   * Makes the lost segments available with whatever entries the members still have of them.
+   * Makes these segments available with whatever entries the members still have of them.
    *
    * @return those segments
    * @throws io.supervised.OutcomeUnknownException if the members do not confirm it in time
    */
-  public Set<Integer> acceptLoss() {
+  public Set<Integer> acceptLoss(Set<Integer> segments) {
     try {
-      return coordinator.acceptLoss();
+      return coordinator.acceptLoss(segments);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
       throw RegistryLog.REPLICA_LOG.lossNotAccepted(context.node());

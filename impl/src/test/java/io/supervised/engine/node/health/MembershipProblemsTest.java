@@ -96,13 +96,13 @@ class MembershipProblemsTest {
   }
 
   @Test
-  void nodes_with_the_only_current_data_may_restart_only_with_a_database() {
+  void nodes_with_the_only_current_data_may_restart_only_with_a_store() {
     MembershipProblems pods = new MembershipProblems(List.of(), () -> now);
     pods.gone(b, DepartureKind.SILENT);
     assertAdvice(pods.problems(a, true), EngineLog.LOG.keepEvictedNodes());
     assertAdvice(
         pods.problems(member("a", "supervised.store:directory"), true),
-        EngineLog.LOG.keepEvictedNodes());
+        EngineLog.LOG.startEvictedNodesOnTheirDirectories());
     assertAdvice(
         pods.problems(member("a", "supervised.store:database"), true),
         EngineLog.LOG.restartEvictedNodesIfStored());
