@@ -33,8 +33,8 @@ final class ServerNode implements TckNode {
     this.log = log;
     this.questions = new Questions(launch.port());
     this.process = plan.name().equals("b")
-        ? ServerProcess.startUnverified(launch, log)
-        : ServerProcess.start(launch, log);
+        ? ServerProcess.startUnverified(launch, plan.folder(), log)
+        : ServerProcess.start(launch, plan.folder(), log);
   }
 
   @Override
@@ -169,7 +169,12 @@ final class ServerNode implements TckNode {
   /** Starts it once more, after it has ended. */
   void startAgain() throws IOException {
     process.end();
-    process = ServerProcess.startUnverified(launch, log);
+    process = ServerProcess.startUnverified(launch, plan.folder(), log);
+  }
+
+  /** The archive with which the node has started. */
+  Path war() throws IOException {
+    return plan.war();
   }
 
   /** Puts an application where the server looks for them. */

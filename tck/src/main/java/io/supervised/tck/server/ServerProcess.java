@@ -31,18 +31,20 @@ final class ServerProcess {
     this.script = script;
   }
 
-  static ServerProcess start(Launch launch, Path log) throws IOException {
-    return start(launch, log, JVM);
+  static ServerProcess start(Launch launch, Path folder, Path log) throws IOException {
+    return start(launch, folder, log, JVM);
   }
 
-  static ServerProcess startUnverified(Launch launch, Path log) throws IOException {
-    return start(launch, log, JVM + UNVERIFIED);
+  static ServerProcess startUnverified(Launch launch, Path folder, Path log) throws IOException {
+    return start(launch, folder, log, JVM + UNVERIFIED);
   }
 
-  private static ServerProcess start(Launch launch, Path log, String options) throws IOException {
+  private static ServerProcess start(Launch launch, Path folder, Path log, String options)
+      throws IOException {
     LaunchedProcess script = Launcher.program(launch.command())
         .environment(Map.of("JAVA_TOOL_OPTIONS", options))
         .environment(launch.environment())
+        .in(folder)
         .appendLog(log)
         .start();
     script.closeInput();
