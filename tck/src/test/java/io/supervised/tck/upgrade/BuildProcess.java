@@ -52,6 +52,7 @@ final class BuildProcess implements AutoCloseable {
                 ? List.of()
                 : List.of("-Dsupervised.store.type=memory"))
         .classPath(classPath)
+        .in(site.logs())
         .answering()
         .log(site.logs().resolve(node + ".log"))
         .start();
