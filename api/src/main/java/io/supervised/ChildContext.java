@@ -153,7 +153,7 @@ public interface ChildContext {
    * Sets a durable reminder, which delivers a message to this child's {@link Receive} method.
    *
    * <p>The reminder is committed or rolled back with the state, and replicated before the call is answered, whatever the
-   * {@link Durability}. It wakes a passivated child and survives failover and, with a store, a full restart. Termination deletes it.
+   * {@link Durability}. It wakes a passivated child and survives failover and a full restart. Termination deletes it.
    * An overdue reminder fires once. Its effect on the kept state happens exactly once, and other effects at least once. A failed
    * delivery is rolled back, retried and finally parked, according to the {@link DeliveryPolicy}.
    *

@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * instead; a bean cannot use both.
  *
  * <pre>{@code
- * @Supervised(durability = Durability.EACH_CALL)
+ * @Supervised
  * public class Counter {
  *   @Keep private int count;
  *

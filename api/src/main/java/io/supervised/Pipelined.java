@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @Pipelined
- * @Supervised(durability = Durability.EACH_CALL)
+ * @Supervised
  * public class Sequence {
  *   @Keep private long last;
  *

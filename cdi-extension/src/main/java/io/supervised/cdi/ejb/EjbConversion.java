@@ -98,7 +98,7 @@ public final class EjbConversion {
         fields.isEmpty()
             ? "no further field needs @Keep"
             : "put @Keep on those of the fields " + fields
-                + " that must survive a restart, make them non-final, and set durability = EACH_CALL");
+                + " that must survive a restart, and make them non-final");
     if (Declarations.annotationsIn(bean.type())
         .anyMatch(each -> each instanceof RolesAllowed || each instanceof DenyAll)) {
       lines.add("set supervised.context.enforce-roles=true, or every caller is admitted");

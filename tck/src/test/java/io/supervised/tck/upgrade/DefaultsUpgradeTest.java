@@ -1,5 +1,6 @@
 package io.supervised.tck.upgrade;
 
+import io.supervised.launcher.DatabaseKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,7 +53,7 @@ class DefaultsUpgradeTest {
 
   @Test
   void with_a_database_store() throws Exception {
-    try (DatabaseServer server = DatabaseServer.postgreSql()) {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL)) {
       upgrades(node -> new String[] {
         "-D" + Database.URL + "=" + server.url(), "-Dsupervised.store.data-source=" + Database.NAME
       });
@@ -61,7 +62,7 @@ class DefaultsUpgradeTest {
 
   @Test
   void in_production() throws Exception {
-    try (DatabaseServer server = DatabaseServer.postgreSql()) {
+    try (DatabaseServer server = new DatabaseServer(DatabaseKind.POSTGRESQL)) {
       upgrades(node -> BuildProcess.production(server, "127.0.0." + node));
     }
   }

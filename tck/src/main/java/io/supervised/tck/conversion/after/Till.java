@@ -20,7 +20,7 @@ import java.time.Duration;
 
 /** The supervised bean of the page "Convert an EJB". */
 @SuppressWarnings("NullAway.Init") // the container injects the fields
-@Supervised(durability = Durability.EACH_CALL, keepOn = SoldOut.class)
+@Supervised(keepOn = SoldOut.class)
 @Transactional(dontRollbackOn = SoldOut.class, rollbackOn = Declined.class)
 @PermitAll
 public class Till implements Sales {
