@@ -149,7 +149,7 @@ public final class SupervisedRuntime {
     dataSources = sources;
     Settings settings = Settings.of(loader);
     ConfigReader config = new ConfigReader(settings, sources, new ServerExecutors(contexts));
-    Configuration configuration = config.node();
+    Configuration configuration = adapter.runsTests() ? config.testNode() : config.node();
     List<Class<?>> handlers = deployment.libraries().handlers();
     calls = new CallContexts(
         config.context(),

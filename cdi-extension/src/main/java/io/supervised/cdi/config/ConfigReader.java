@@ -45,6 +45,15 @@ public final class ConfigReader {
 
   /** The settings of this node. */
   public Configuration node() {
+    return node(Configuration.defaults().cluster().name());
+  }
+
+  /** As {@link #node()}, with another default name, so that a test does not join the running application and change its data. */
+  public Configuration testNode() {
+    return node(Configuration.defaults().cluster().name() + "-test");
+  }
+
+  private Configuration node(String defaultCluster) {
     keys.checkEncoding();
     var unused = keys.dataSource(ProductionDefaults.KEY);
     Configuration defaults = Configuration.defaults();
@@ -53,7 +62,7 @@ public final class ConfigReader {
     Duration childStopTimeout =
         keys.duration("supervised.node.child-stop-timeout", defaults.childStopTimeout());
     String clusterName =
-        keys.text(CLUSTER_NAME, NAME_FORM, ConfigReader::isName).orElse(cluster.name());
+        keys.text(CLUSTER_NAME, NAME_FORM, ConfigReader::isName).orElse(defaultCluster);
     Discovery discovery = new TransportReader(keys).discovery(clusterName, dataSources);
     Duration startTimeout = keys.duration("supervised.node.start-timeout", cluster.startTimeout());
     ClusterOptions plain = new ReplicaReader(keys)

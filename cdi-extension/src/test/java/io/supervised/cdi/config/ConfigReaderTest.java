@@ -266,6 +266,14 @@ class ConfigReaderTest {
   }
 
   @Test
+  void a_test_forms_a_cluster_of_its_own_unless_it_names_one() {
+    assertThat(reader.testNode().cluster().name())
+        .isNotEqualTo(reader.node().cluster().name());
+    values.put("supervised.cluster.name", "shop");
+    assertThat(reader.testNode().cluster().name()).isEqualTo("shop");
+  }
+
+  @Test
   void the_defaults_for_all_beans_do_not_apply_to_those_of_the_product() {
     values.put("supervised.defaults.auto-start", "false");
     values.put("supervised.defaults.every-node", "true");

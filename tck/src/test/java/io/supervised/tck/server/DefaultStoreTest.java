@@ -7,7 +7,6 @@ import io.supervised.tck.server.kind.Servers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,8 +39,7 @@ class DefaultStoreTest {
       assertThat(punch(a)).isEqualTo("card=1");
       Path folder =
           ServerFiles.work().resolve("nodes").resolve(server.id() + "-store").resolve("a");
-      assertThat(a.said())
-          .containsPattern("SUPV01000.* " + Pattern.quote(folder.toString()) + ".*supervised-data");
+      assertThat(folder).isDirectoryRecursivelyContaining("glob:**/supervised-data/a-*.journal");
 
       ServerNode b = cluster.begin("b", server, DEFAULT_STORE);
       awaitJoined(b);

@@ -1,13 +1,13 @@
 package io.supervised.tck.upgrade;
 
-import io.supervised.launcher.DatabaseKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.jdbc.DatabaseServer;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.testing.TestTimeouts;
-import io.supervised.engine.jdbc.DatabaseServer;
+import io.supervised.launcher.DatabaseKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +97,8 @@ class DefaultsUpgradeTest {
   }
 
   private BuildProcess previous(String name, String... options) throws IOException {
-    return kept(BuildProcess.ofThePreviousBuild(name, site(), BuildProcess.PREVIOUS_LEVEL, options));
+    return kept(
+        BuildProcess.ofThePreviousBuild(name, site(), BuildProcess.PREVIOUS_LEVEL, options));
   }
 
   private BuildProcess present(String name, String... options) throws IOException {

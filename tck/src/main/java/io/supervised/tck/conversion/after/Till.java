@@ -1,7 +1,6 @@
 package io.supervised.tck.conversion.after;
 
 import io.supervised.ChildContext;
-import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
