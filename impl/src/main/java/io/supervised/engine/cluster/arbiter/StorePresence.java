@@ -22,6 +22,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,8 +107,8 @@ public final class StorePresence implements AutoCloseable {
 
   private static boolean listsAny(Usage usage, List<Reply> replies) {
     return replies.stream()
-        .map(Reply::node)
-        .anyMatch(node -> node != null && usage.nodes().contains(node.incarnation()));
+        .flatMap(reply -> Stream.ofNullable(reply.node()))
+        .anyMatch(node -> usage.nodes().contains(node.incarnation()));
   }
 
   /**
@@ -151,7 +152,9 @@ public final class StorePresence implements AutoCloseable {
             : withSelf(usage.nodes());
         beat = table.replace(usage, nodes, LIMIT);
       }
-      seen = Objects.requireNonNullElse(beat, seen);
+      if (beat != null) {
+        seen = beat;
+      }
     } catch (RuntimeException | Error failed) { // the store reports an outage
       DatabaseLog.LOG.debug("the users of the table were not written", failed);
     }

@@ -72,6 +72,9 @@ class TransactionalStateTest {
   private FailurePolicy policy = FailurePolicy.DEFAULT;
   private ClusterSupervisor owner;
 
+  /** Whether node "a" fails to show its presence in the table, so that a second cluster can start. */
+  private volatile boolean absent;
+
   @AfterEach
   void stop() throws SQLException {
     resumed.complete(true);
@@ -153,6 +156,7 @@ class TransactionalStateTest {
     owner = start("a");
     Ledger ledger = owner.child(Ledger.class, "ledger").proxy();
     ledger.book(Fault.NONE);
+    absent = true;
     try (TestNodes others = new TestNodes("second-cluster")) {
       Ledger foreign = start(others, "b").child(Ledger.class, "ledger").proxy();
       assertThat(foreign.book(Fault.NONE)).isEqualTo(2);
@@ -191,10 +195,12 @@ class TransactionalStateTest {
 
   private ClusterSupervisor start(TestNodes cluster, String name) {
     ClusterOptions options = nodes.options();
-    DataSource enlisting = proxy(
-        DataSource.class,
-        (self, method, arguments) ->
-            ENLISTED.get() == null ? method.invoke(database.source(), arguments) : ENLISTED.get());
+    DataSource enlisting = proxy(DataSource.class, (self, method, arguments) -> {
+      if (absent && Thread.currentThread().getName().startsWith("supervised-a-presence")) {
+        throw new SQLException("no connection");
+      }
+      return ENLISTED.get() == null ? method.invoke(database.source(), arguments) : ENLISTED.get();
+    });
     Store store =
         DatabaseStore.in(() -> enlisting, options.name(), options.segments(), Clock.systemUTC());
     SupervisedBean bean = SupervisedBean.of(
