@@ -30,6 +30,7 @@ class DefaultStoreTest {
   void data_survives_the_kill_of_all_nodes_and_a_redeployment(Server server) throws IOException {
     try {
       server.obtain();
+      Jdks.atLeast(server.oldestJava());
     } catch (Server.MissingException reason) {
       throw new TestAbortedException(reason.getMessage(), reason);
     }
