@@ -8,7 +8,6 @@ import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.broadcast.DurableEvents;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
-import io.supervised.cdi.config.TransportReader;
 import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.inject.ChildPoints;
 import io.supervised.cdi.inject.CreationContext;
@@ -164,12 +163,10 @@ public final class SupervisedRuntime {
     boolean testWithoutDatabase = settings.isMasked("supervised.store.data-source");
     if (!all.isEmpty() && !adapter.runsTests() && !settings.isMasked("supervised.store.type")) {
       configuration = config.withDefaultStore(configuration);
+      config.checkDiscoveryInPod();
     }
     config.checkUnknownKeys();
     configuration = config.withSettings(configuration);
-    if (config.value("supervised.cluster.name").isPresent()) {
-      configuration = configuration.in(configuration.cluster().withChosenName());
-    }
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
     problems.addAll(adapterProblems);
@@ -183,9 +180,6 @@ public final class SupervisedRuntime {
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(observerProblems);
     problems.addAll(config.problems());
-    if (!all.isEmpty() && !adapter.runsTests()) {
-      problems.addAll(TransportReader.problemsInPod(settings));
-    }
     List<String> hazards = deployment.hazards();
     if (configuration.strict()) {
       problems.addAll(hazards);

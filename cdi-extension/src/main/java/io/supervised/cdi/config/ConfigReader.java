@@ -105,6 +105,11 @@ public final class ConfigReader {
         .orElse(node);
   }
 
+  /** Reports a pod that would use loopback discovery without having chosen it. */
+  public void checkDiscoveryInPod() {
+    new TransportReader(keys).checkInPod();
+  }
+
   /** The context that calls carry. */
   public ContextOptions context() {
     return ContextOptions.read(keys);
@@ -221,7 +226,9 @@ public final class ConfigReader {
    * keys were read, since the values of unknown keys stay hidden.
    */
   public Configuration withSettings(Configuration node) {
-    Configuration named = node.in(node.cluster().withApplication(ApplicationName::find));
+    ClusterOptions cluster = node.cluster().withApplication(ApplicationName::find);
+    Configuration named =
+        node.in(keys.raw(CLUSTER_NAME).isPresent() ? cluster.withChosenName() : cluster);
     return node.admin().isEnabled() ? named.with(node.admin().withSettings(keys.given())) : named;
   }
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads {@code supervised.transport.*}. */
-public final class TransportReader {
+final class TransportReader {
 
   static final String ALLOW_IN_PROCESS = "supervised.allow-in-process-database";
   static final String DATA_SOURCE = "supervised.transport.data-source";
@@ -95,21 +95,18 @@ public final class TransportReader {
    * Reports a pod that would use loopback discovery without having chosen it. Each pod has a loopback address of its own, so
    * replicas and the pods of a rolling update would each form a cluster.
    */
-  public static List<String> problemsInPod(Settings settings) {
-    Keys keys = new Keys(settings);
+  void checkInPod() {
     String bind = keys.raw(BIND).orElse("");
-    if (!keys.isOnKubernetes()
-        || LOOPBACK.contains(bind)
-        || Stream.of(DATA_SOURCE, DNS, HOSTS).anyMatch(key -> keys.raw(key).isPresent())) {
-      return List.of();
+    if (keys.isOnKubernetes()
+        && !LOOPBACK.contains(bind)
+        && Stream.of(DATA_SOURCE, DNS, HOSTS).allMatch(key -> keys.raw(key).isEmpty())) {
+      keys.problem(
+          BIND,
+          bind,
+          "a choice of discovery on Kubernetes, where each pod would run every child by itself. Set "
+              + ProductionDefaults.KEY + ", " + DNS + " or " + HOSTS
+              + ". Set this key to 127.0.0.1 only if no second pod ever runs, not even during an update");
     }
-    return List.of(
-        ConfigLog.LOG.invalid(
-            BIND,
-            bind,
-            "a choice of discovery on Kubernetes, where each pod would run every child by itself. Set "
-                + ProductionDefaults.KEY + ", " + DNS + " or " + HOSTS
-                + ". Set this key to 127.0.0.1 only if no second pod ever runs, not even during an update"));
   }
 
   private Discovery database(NodeTable table, Optional<String> bind, int port, boolean insecure) {

@@ -15,7 +15,9 @@ class TransportReaderTest {
       new HashMap<>(Map.of("KUBERNETES_SERVICE_HOST", "api"));
 
   private List<String> problems() {
-    return TransportReader.problemsInPod(new TestSettings(values));
+    ConfigReader reader = TestSettings.reader(values);
+    reader.checkDiscoveryInPod();
+    return reader.problems();
   }
 
   @Test
