@@ -74,8 +74,12 @@ public final class JdbcDatabase implements SharedDatabase {
       if (!dialect.isTested() && reported.add(product)) {
         JdbcLog.LOG.untested(product, dialect, JdbcLog.LOG.untestedLacks());
       }
-      if (!mayBeInProcess && isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
-        throw JdbcLog.LOG.inProcess(role.key(), product);
+      if (isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
+        if (!mayBeInProcess) {
+          throw JdbcLog.LOG.inProcess(role.key(), product);
+        } else if (role == DatabaseRole.STORE) {
+          JdbcLog.LOG.inProcessStore(product);
+        }
       }
       List<UnusableTable> unusable = new ArrayList<>();
       for (TableDefinition table : tables.all()) {

@@ -25,6 +25,14 @@ public interface JdbcLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
+      id = 4512,
+      value =
+          "The store is an in-process %s database. Nodes in other processes cannot share it, and one in memory"
+              + " ends with this process. Use a database server or the default directory, except in tests")
+  void inProcessStore(String product);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
       id = 4506,
       value =
           "The database %s is untested, and gets the dialect '%s'. %s. Run 'supervised check-store' on it before you rely on it")
