@@ -87,6 +87,14 @@ interface ConfigLog extends BasicLogger {
               + " supervised.store.path to a persistent volume, or supervised.store.type=memory to lose all data with the last node")
   String storeNotChosen();
 
+  @Message(
+      id = 311,
+      value =
+          "No discovery is configured, so each Kubernetes pod would run every child by itself. Set supervised.data-source,"
+              + " supervised.transport.dns or supervised.transport.hosts. If no second pod ever runs, not even during an update, set"
+              + " supervised.transport.bind-address=127.0.0.1")
+  String discoveryNotChosen();
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 7000, value = "The production set-up of this node is incomplete. Also set %s")
   void productionIncomplete(String missing);

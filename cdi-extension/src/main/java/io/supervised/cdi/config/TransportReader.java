@@ -100,12 +100,7 @@ final class TransportReader {
     if (keys.isOnKubernetes()
         && !LOOPBACK.contains(bind)
         && Stream.of(DATA_SOURCE, DNS, HOSTS).allMatch(key -> keys.raw(key).isEmpty())) {
-      keys.problem(
-          BIND,
-          bind,
-          "a choice of discovery on Kubernetes, where each pod would run every child by itself. Set "
-              + ProductionDefaults.KEY + ", " + DNS + " or " + HOSTS
-              + ". Set this key to 127.0.0.1 only if no second pod ever runs, not even during an update");
+      keys.add(ConfigLog.LOG.discoveryNotChosen());
     }
   }
 

@@ -25,7 +25,7 @@ class PodDiscoveryTest {
     assertThat(problems())
         .singleElement()
         .asString()
-        .contains("SUPV00300", "supervised.transport.bind-address");
+        .contains("SUPV00311", "supervised.transport.bind-address");
     values.clear();
     assertThat(problems()).isEmpty();
   }

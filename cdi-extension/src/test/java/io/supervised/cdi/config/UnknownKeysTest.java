@@ -63,6 +63,15 @@ class UnknownKeysTest {
   }
 
   @Test
+  void the_warning_of_a_key_that_lacks_a_word_names_the_whole_key() throws IOException {
+    assertThat(problems("supervised.hosts=a,b")).isEmpty();
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("SUPV00301", "supervised.transport.hosts");
+  }
+
+  @Test
   void a_misspelled_variable_is_refused_once() throws IOException {
     variables.put("SUPERVISED_DATASOURCE", "shop");
     assertThat(problems(""))

@@ -184,8 +184,8 @@ public interface OperationLog extends BasicLogger {
       value =
           "This node is refused, because the data in the %1$s seems to belong to another application: %2$s. If so, give"
               + " this application a supervised.cluster.name of its own, under which it starts empty. If the data is that of"
-              + " an earlier release, list renamed beans and moved classes in @FormerNames, or set"
-              + " supervised.cluster.name=supervised. If no application needs the data, stop all nodes and delete the %1$s")
+              + " an earlier release, list renamed beans and moved classes in @FormerNames, so that they keep their states. If"
+              + " it has really replaced its beans, set supervised.cluster.name=supervised. If no application needs the data, stop all nodes and delete the %1$s")
   StartupException storeOfOtherApplication(String store, String reason);
 
   @Message(

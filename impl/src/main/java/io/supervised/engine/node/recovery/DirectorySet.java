@@ -63,6 +63,12 @@ record DirectorySet(String history, Set<Path> directories, long sequence) {
         history.isEmpty() ? other.history : history, all, Math.max(sequence, other.sequence));
   }
 
+  DirectorySet without(Set<Path> others) {
+    Set<Path> rest = new TreeSet<>(directories);
+    rest.removeAll(others);
+    return new DirectorySet(history, rest, sequence);
+  }
+
   /** The entry that replaces this version. The time orders the versions of nodes that have not seen each other's. */
   byte[] nextEntry() {
     StringBuilder content = new StringBuilder(history);

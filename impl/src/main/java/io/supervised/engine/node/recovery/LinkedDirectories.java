@@ -8,8 +8,10 @@ import io.supervised.engine.base.thread.Waits;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.log.StoreLog;
+import io.supervised.engine.registry.replica.ImportTarget;
 import io.supervised.engine.registry.spill.LoadedEntries;
 import io.supervised.engine.registry.store.journal.JournalDirectory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
@@ -32,6 +35,7 @@ public final class LinkedDirectories {
   private final JournalDirectory store;
   private final Path own;
   private final Duration timeout;
+  private final Set<Path> missing = new TreeSet<>();
   private @Nullable ReplicatedMap map;
   private DirectorySet stored = DirectorySet.NONE;
   private DirectorySet found = DirectorySet.NONE;
@@ -61,8 +65,10 @@ public final class LinkedDirectories {
         store.readOther(other, observer.andThen(entries::add));
         found = found.union(new DirectorySet(theirs.history(), Set.of(other), theirs.sequence()));
         unread.addAll(theirs.directories());
+      } else if (theirs.equals(DirectorySet.NONE) && Files.exists(other)) {
+        StoreLog.LOG.linkedDirectoryEmpty(other, own);
       } else {
-        StoreLog.LOG.linkedDirectoryGone(other, own);
+        missing.add(other);
       }
     }
     entries.remove(DirectorySet.KEY);
@@ -88,9 +94,27 @@ public final class LinkedDirectories {
    *
    * @throws io.supervised.StartupException if the cluster has other data, or this node cannot know that its own is current
    */
-  void link(ReplicatedMap map) throws InterruptedException {
+  void link(ImportTarget map) throws InterruptedException {
     this.map = map;
+    // In this order, because a linked node writes the key before any other entry.
+    if (!stored.history().isEmpty()
+        && map.localSnapshot().stream().anyMatch(segment -> !segment.isEmpty())
+        && map.get(DirectorySet.KEY) == null) {
+      throw StoreLog.LOG.otherHistory(own, StoreLog.LOG.noDefaultDirectory());
+    }
     publish("");
+  }
+
+  /**
+   * Ends the links of a directory that is configured, so that it can be the default again without its former partners.
+   *
+   * @param entries those of the directory, before they are imported
+   */
+  static void unlink(LoadedEntries entries, ReplicatedMap map) {
+    DirectorySet former = DirectorySet.of(entries.remove(DirectorySet.KEY));
+    if (!former.equals(DirectorySet.NONE) && map.get(DirectorySet.KEY) == null) {
+      entries.add(DirectorySet.KEY, new DirectorySet("", Set.of(), former.sequence()).nextEntry());
+    }
   }
 
   /** Names the history of a cluster that has started without data, which may have some from now on. To be called by a member. */
@@ -121,11 +145,16 @@ public final class LinkedDirectories {
     }
   }
 
+  /** A running cluster of the same history is current, so the missing directories have nothing that it lacks. */
   private DirectorySet with(DirectorySet cluster) {
-    boolean joinsOriginal = !cluster.history().isEmpty() && cluster.agreesWith(stored);
-    DirectorySet ours = isRelocated() && !joinsOriginal ? continuedHere() : found;
+    if (!cluster.history().isEmpty() && cluster.agreesWith(found)) {
+      return cluster.union(found).without(missing);
+    }
+    DirectorySet ours = isRelocated() ? continuedHere() : found;
     if (!cluster.agreesWith(ours)) {
-      throw StoreLog.LOG.otherHistory(own, cluster.directories());
+      throw StoreLog.LOG.otherHistory(own, cluster.directories().toString());
+    } else if (!missing.isEmpty()) {
+      throw StoreLog.LOG.linkedDirectoriesMissing(own, missing);
     }
     return cluster.union(ours);
   }
@@ -133,7 +162,7 @@ public final class LinkedDirectories {
   /** A moved or copied directory begins a history of its own. All nodes that share it derive the same name. */
   private DirectorySet continuedHere() {
     if (stored.directories().size() > 1) {
-      throw StoreLog.LOG.linkedDirectoryMoved(own, stored.directories());
+      throw StoreLog.LOG.linkedDirectoriesMissing(own, stored.directories());
     }
     UUID history = UUID.nameUUIDFromBytes((stored.history() + own).getBytes(UTF_8));
     return new DirectorySet(history.toString(), Set.of(own), stored.sequence());

@@ -123,6 +123,8 @@ public record StoreRecovery(
     ImportTarget present = start(data);
     if (linked.isPresent()) {
       linked.get().link(present);
+    } else {
+      LinkedDirectories.unlink(entries, present);
     }
 
     byte[] storedMarks = entries.get(RestartMarks.KEY);

@@ -26,7 +26,7 @@ public interface StoreLog extends BasicLogger {
   @Message(
       id = 420,
       value =
-          "The store's directory %s cannot be used: %s. Make it writable, or set supervised.store.path to a directory"
+          "The store's directory %s cannot be used: %s. Make it or its parent writable, or set supervised.store.path to a directory"
               + " that this process can write to and that has no journals of other system users")
   StartupException unusable(Path directory, String reason, @Cause Throwable cause);
 
@@ -224,22 +224,26 @@ public interface StoreLog extends BasicLogger {
           "The directory %s has other data than the running cluster, which stores in %s. To keep both, run them in turn, or give one of them another"
               + " supervised.transport.port. To form one cluster, stop all nodes, and delete"
               + " the directories whose data you do not need")
-  StartupException otherHistory(Path own, Set<Path> others);
+  StartupException otherHistory(Path own, String others);
+
+  @Message(id = Message.NONE, value = "memory or a configured store")
+  String noDefaultDirectory();
 
   @Message(
       id = 7232,
       value =
-          "The directory %s is a moved or copied one of %s, and the others may have later changes. Move it back, or first start"
-              + " a node of the others. To continue with this directory alone, name it in supervised.store.path")
-  StartupException linkedDirectoryMoved(Path own, Set<Path> others);
+          "The directory %1$s may lack changes that were stored in %2$s, because one of them was moved, copied or deleted."
+              + " Move it back. Or gather the data: copy the journals of those that you still have into %1$s, delete those"
+              + " directories, and start this node once with supervised.store.path=%1$s")
+  StartupException linkedDirectoriesMissing(Path own, Set<Path> others);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7233,
       value =
-          "The directory %s of a former node was deleted, so the cluster continues with the data of %s. Changes that only the"
-              + " deleted one had are lost. To start afresh, stop all nodes and delete the directory of each")
-  void linkedDirectoryGone(Path other, Path own);
+          "The directory %s of a former node has no data, so the cluster continues with that of %s. If you have"
+              + " emptied it to start afresh, stop all nodes and delete the directory of each")
+  void linkedDirectoryEmpty(Path other, Path own);
 
   @Message(
       id = 7234,

@@ -109,27 +109,60 @@ class LinkedDirectoriesTest {
 
     List<CompletableFuture<ClusterSupervisor>> started = Stream.of("a", "b")
         .map(name -> CompletableFuture.supplyAsync(
-            () -> start(name, "new"), task -> new Thread(task).start()))
+            () -> start(name, configured("new").linked()), task -> new Thread(task).start()))
         .toList();
 
     assertThat(started.stream().map(node -> next(node.join()))).containsExactly(2, 3);
   }
 
   @Test
-  void a_moved_directory_that_may_be_stale_is_refused_and_a_deleted_one_is_reported_once()
+  void no_node_starts_alone_without_a_linked_directory_until_the_journals_are_gathered()
       throws IOException {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
+    a.close();
     next(b);
     b.close();
-    a.close();
     Files.move(folder.resolve("b"), folder.resolve("moved"));
 
     assertThatThrownBy(() -> start("moved")).hasMessageContaining("SUPV07232");
+    assertThatThrownBy(() -> start("a")).hasMessageContaining("SUPV07232");
 
+    copy("moved", "a");
+    start("a", configured("a")).close();
     assertThat(nextAlone("a")).isEqualTo(2);
     assertThat(nextAlone("a")).isEqualTo(3);
-    assertThat(log.with("SUPV07233")).hasSize(1);
+  }
+
+  @Test
+  void a_directory_that_is_removed_beside_the_running_cluster_is_forgotten_at_the_next_join()
+      throws IOException {
+    ClusterSupervisor a = start("a");
+    start("b").close();
+    start("c").close();
+    next(a);
+    Files.move(folder.resolve("b"), folder.resolve("elsewhere"));
+
+    start("c").close();
+    a.close();
+
+    assertThat(nextAlone("a")).isEqualTo(2);
+  }
+
+  @Test
+  void a_directory_with_data_does_not_join_a_cluster_in_memory_but_an_empty_one_does() {
+    nextAlone("used");
+    nextAlone("used");
+    ClusterSupervisor memory = nodes.start("memory", TICKETS);
+    next(memory);
+
+    assertThatThrownBy(() -> start("used")).hasMessageContaining("SUPV07231");
+    ClusterSupervisor empty = start("empty");
+    memory.close();
+    empty.close();
+
+    assertThat(nextAlone("empty")).isEqualTo(2);
+    assertThat(nextAlone("used")).isEqualTo(3);
   }
 
   @Test
@@ -166,14 +199,17 @@ class LinkedDirectoriesTest {
   }
 
   private ClusterSupervisor start(String server) {
-    return start(server, server);
+    return start(server, configured(server).linked());
   }
 
-  private ClusterSupervisor start(String name, String server) {
+  private Store configured(String server) {
     ClusterOptions options = nodes.options();
-    Store store = Store.in(
+    return Store.in(
         folder.resolve(server), options.name(), options.segments(), false, Clock.systemUTC());
-    return nodes.start(TestNodes.configuration(options.with(store.linked())).named(name), TICKETS);
+  }
+
+  private ClusterSupervisor start(String name, Store store) {
+    return nodes.start(TestNodes.configuration(nodes.options().with(store)).named(name), TICKETS);
   }
 
   static class Tickets {
