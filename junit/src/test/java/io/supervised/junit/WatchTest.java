@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.Concurrent;
+import io.supervised.Durability;
 import io.supervised.Entities;
 import io.supervised.Keep;
 import io.supervised.NoSuchChildException;
@@ -97,7 +98,7 @@ class WatchTest {
     }
   }
 
-  @Supervised(onDemand = true, names = "scratch")
+  @Supervised(onDemand = true, names = "scratch", durability = Durability.HANDOFF)
   static class Scratch {
     @Keep
     private int count;
