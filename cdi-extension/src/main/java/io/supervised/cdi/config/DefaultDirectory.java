@@ -34,7 +34,7 @@ final class DefaultDirectory {
         .resolve(NAME);
   }
 
-  /** Payara Micro, a bootable jar and an embedded server unpack themselves anew at each start, so their directories do not last. */
+  /** Payara Micro, a bootable jar and an embedded server unpack themselves again at each start, so their directories do not last. */
   private static boolean isUnpacked(Path server, Path temporary) {
     return server.startsWith(temporary)
         && GENERATED.matcher(temporary.relativize(server).getName(0).toString()).find();

@@ -166,7 +166,7 @@ public final class StorePresence implements AutoCloseable {
     return nodes;
   }
 
-  /** Removes this node from the row, so that a start after an orderly stop need not wait. To be called after its last write. */
+  /** Removes this node from the row, so that a start after a graceful shutdown need not wait. To be called after its last write. */
   @Override
   public void close() {
     beats.shutdown(); // an interrupt would abort a connection of the pool

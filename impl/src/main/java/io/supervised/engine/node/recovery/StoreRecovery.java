@@ -44,7 +44,7 @@ public record StoreRecovery(
    * @param lastRound the last round in which an entry was written; 0 if there is none
    * @param discarded the states without which the cluster has continued, by {@link RegistryKey}
    * @param marks to be published once the node is a member; empty for a shared store
-   * @param directories to be told once the node is a member; present for a linked store
+   * @param directories to be notified once the node is a member; present for a linked store
    */
   public record Restored(
       long lastRound,
