@@ -46,6 +46,8 @@ class OlderStatesTest {
     }
     ClusterOptions options = CampaignOptions.parse(
             "--nodes=3",
+            "--store=memory",
+            "--takeover=fast",
             "--children=4",
             "--counters=4",
             "--lease=1000",
