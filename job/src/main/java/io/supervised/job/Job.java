@@ -167,7 +167,7 @@ public final class Job<R extends @Nullable Object> {
 
   /**
    * Has a callback sent once, when the job has ended in any way, or at once if it has. A workflow gets one from
-   * {@code Steps.callback}. It runs with the user, the trace and the propagated values of this call, whoever ends the job.
+   * {@code Steps.callback}. It runs with the user, the trace and the propagated values of this call, however the job ends.
    *
    * @param callback ignored if an equal one waits. It is dropped if its receiver has been deleted or has expired since this
    *     call, unless it goes to a {@link io.supervised.Creates} method. It creates an entity that does not exist yet.

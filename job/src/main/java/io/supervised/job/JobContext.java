@@ -17,7 +17,7 @@ public interface JobContext {
 
   /**
    * {@return false once the job is cancelled, the time limit has passed, or the node stops} The handler should then end. Its
-   * result is discarded and its transactions no longer commit, as after an interrupt.
+   * result is discarded and its transactions roll back, as after an interrupt.
    */
   boolean isActive();
 

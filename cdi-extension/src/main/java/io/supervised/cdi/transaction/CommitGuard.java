@@ -59,6 +59,16 @@ public final class CommitGuard {
         new Guarded(registry, work, true, bean), code::call);
   }
 
+  /** Notifies an observer of cluster-wide or durable events. */
+  public void aroundObserver(Runnable notification) {
+    InterruptibleWork work = requireNonNull(InterruptibleWork.current());
+    CURRENT.<Runnable, RuntimeException, RuntimeException>with(
+        new Guarded(registry, work, true, null), () -> {
+          notification.run();
+          return notification;
+        });
+  }
+
   /** Called when a unit of work begins. The result runs before its commit, and throws to prevent it. */
   public static Runnable ofUnit() {
     Guarded code = current();

@@ -9,6 +9,7 @@ import io.supervised.engine.call.broadcast.EventQueue.Entry;
 import io.supervised.engine.call.broadcast.Subscriptions.Observer;
 import io.supervised.engine.call.log.CallLog;
 import io.supervised.engine.child.commit.HeldEvents;
+import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.member.Member;
@@ -242,7 +243,8 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
         return;
       }
       Thread.interrupted(); // an observer must not pass its interrupt on to the next
-      observer.action().accept(event);
+      InterruptibleWork.ofObserver(threads::isShutdown)
+          .run(() -> observer.action().accept(event));
     }
     delivered.increment();
   }

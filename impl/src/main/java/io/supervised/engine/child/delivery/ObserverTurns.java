@@ -3,6 +3,7 @@ package io.supervised.engine.child.delivery;
 import io.supervised.engine.base.retry.Backoff;
 import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.child.executor.InterruptibleWork;
 import io.supervised.engine.child.ledger.MessageId;
 import java.util.Map;
 import java.util.Optional;
@@ -51,12 +52,14 @@ public final class ObserverTurns {
   }
 
   /** Runs a notification on this thread, where {@link #interrupt} can reach it. */
-  void runInterruptibly(InterruptibleTask notification) {
-    running.add(notification);
+  void runInterruptibly(Runnable notification, ChildThreads threads) {
+    InterruptibleTask task = threads.interruptible(notification);
+    running.add(task);
     try {
-      notification.run();
+      InterruptibleWork.ofObserver(() -> task.wasInterrupted() || threads.isClosed())
+          .run(task);
     } finally {
-      running.remove(notification);
+      running.remove(task);
     }
   }
 

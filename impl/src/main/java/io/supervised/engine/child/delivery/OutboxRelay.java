@@ -144,7 +144,7 @@ final class OutboxRelay {
     Runnable turn = () -> turns.take(
         name,
         message.id(),
-        () -> turns.runInterruptibly(node.threads.interruptible(notification)),
+        () -> turns.runInterruptibly(notification, node.threads),
         slots,
         outcome);
     if (mayOverlap) {

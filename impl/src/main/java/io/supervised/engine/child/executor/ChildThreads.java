@@ -53,6 +53,7 @@ public class ChildThreads implements AutoCloseable {
   private final Optional<ChildExecutors> managedExecutors;
   private final AtomicLong numbers = new AtomicLong();
   private volatile Runnable afterCallback = () -> {};
+  private volatile boolean closed;
 
   /**
    * Creates pools that start their threads on demand.
@@ -220,9 +221,15 @@ public class ChildThreads implements AutoCloseable {
         managed -> managed.threads().runLoop(task, forForked), () -> forForked.execute(task));
   }
 
+  /** Whether {@link #close} has begun, which interrupts the running tasks. */
+  public boolean isClosed() {
+    return closed;
+  }
+
   /** Shuts down the pools and interrupts the running tasks, callbacks only after a grace period to receive the outcome of their calls. */
   @Override
   public void close() {
+    closed = true;
     managedExecutors.ifPresent(ChildExecutors::close);
     submitter.shutdownNow();
     starts.close(dropped -> {});

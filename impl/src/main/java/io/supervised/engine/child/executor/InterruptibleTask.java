@@ -82,6 +82,10 @@ public final class InterruptibleTask implements Runnable {
     }
   }
 
+  public synchronized boolean wasInterrupted() {
+    return interrupted;
+  }
+
   synchronized boolean hasBegun() {
     return begun;
   }

@@ -36,6 +36,11 @@ public final class InterruptibleWork {
     return new InterruptibleWork(child, ended);
   }
 
+  /** An observer of events, whose notification is void once the condition holds. It belongs to no child. */
+  public static InterruptibleWork ofObserver(BooleanSupplier ended) {
+    return new InterruptibleWork(null, ended);
+  }
+
   /** The innermost work on this thread; null on a thread of the application. */
   public static @Nullable InterruptibleWork current() {
     return CURRENT.get();
@@ -44,7 +49,7 @@ public final class InterruptibleWork {
   /** Whether this thread may be interrupted while the node keeps running, so that it must not run the call of another child. */
   public static boolean isLimitedOnThisThread() {
     InterruptibleWork work = CURRENT.get();
-    while (work != null && work.ended == null) {
+    while (work != null && (work.child == null || work.ended == null)) {
       work = work.outer;
     }
     return work != null;
@@ -58,6 +63,16 @@ public final class InterruptibleWork {
 
   public void leave() {
     CURRENT.set(outer);
+  }
+
+  /** Runs code as this work. */
+  public void run(Runnable code) {
+    enter();
+    try {
+      code.run();
+    } finally {
+      leave();
+    }
   }
 
   /** Whether this is the background work of that child, and neither a call nor the work of its caller. */
